@@ -86,19 +86,36 @@ on('submit', '#editor', (_, event) => event.preventDefault());
 on('click', '[data-action]', async button => {
   if (button.dataset.action === '/story' && !said.length) { return one('#said').reportValidity(); }
   button.disabled = true;
-  await post(button.dataset.action, one('#status'));
-  one('#status').scrollIntoView({ block: 'nearest' });
+  // What the author has put into a form belongs to the draft. If the form is refused, its message stays on the page.
+  const filled = one('details[open] [data-edit][data-filled]');
+  if (await (editing ?? (!filled || filled.reportValidity() && edit(filled)))) {
+    await withEditorLocked(() => post(button.dataset.action, one('#status')));
+    one('#status').scrollIntoView({ block: 'nearest' });
+  }
   button.disabled = false;
 });
 
-// The forms get the changed draft from the server. Typing meanwhile would be lost, so the editor waits.
-on('submit', '[data-edit]', async (fields, event) => {
-  event.preventDefault();
-  if (editor.isReadOnly()) { return; }
+/** Typing would be lost while the server changes or publishes the draft. */
+async function withEditorLocked(work) {
   editor.setOption('readOnly', true);
-  one('#status').replaceChildren();
-  await post(fields.dataset.edit, one('#status'), new FormData(fields));
+  await work();
   editor.setOption('readOnly', false);
+}
+
+// The forms get the changed draft from the server. This is the pending answer: whether the draft has changed.
+let editing = null;
+function edit(fields) {
+  editing = applyForm(fields).finally(() => { editing = null; });
+  return editing;
+}
+on('input', '[data-edit] :is(input, textarea)', field => { field.form.dataset.filled = ''; });
+on('submit', '[data-edit]', (fields, event) => {
+  event.preventDefault();
+  if (!editor.isReadOnly()) { edit(fields); }
+});
+async function applyForm(fields) {
+  one('#status').replaceChildren();
+  await withEditorLocked(() => post(fields.dataset.edit, one('#status'), new FormData(fields)));
   const result = one('#status [data-edited]');
   if (result) {
     const line = result.dataset.edited.split('\n').findIndex((text, number) => text !== editor.getLine(number));
@@ -107,12 +124,15 @@ on('submit', '[data-edit]', async (fields, event) => {
     editor.scrollTo(0, editor.heightAtLine(line - 2, 'local'));
     one('#status').append(result);
     fields.reset();
+    delete fields.dataset.filled;
     all('.script-forms details').forEach(each => { each.open = false; });
   }
   one('#status').scrollIntoView({ block: 'center' });
-});
+  return Boolean(result);
+}
 one('#reword')?.addEventListener('toggle', ({ target }) => {
   one('form', target).replaceChildren();
+  delete one('form', target).dataset.filled;
   if (target.open) { post('/sentences', one('form', target)); }
 });
 on('change', '#reword select', select => { select.form.elements.wording.value = select.value; });

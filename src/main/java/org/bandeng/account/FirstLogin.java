@@ -8,7 +8,8 @@ import reactor.core.publisher.Mono;
 
 /**
  * Decides whether a login opens the set-up guide. That happens once in a new installation, and once more after the first password
- * was changed, because the change ends the session. An installation that was updated is never sent there.
+ * was changed, because the change ends the session. The first login to a sandbox opens the inbox instead, because it is for
+ * trying. An installation that was updated is never sent to the guide.
  */
 @Component
 @RequiredArgsConstructor
@@ -30,8 +31,10 @@ public class FirstLogin {
             return Mono.just(false);
         }
         boolean changed = firstAccount.password().isEmpty();
-        return changed || due.equals(FIRST_LOGIN)
-                ? settings.save(Map.of(SETTING, changed ? "" : NEW_PASSWORD)).thenReturn(true)
+        boolean first = due.equals(FIRST_LOGIN);
+        return changed || first
+                ? settings.save(Map.of(SETTING, changed ? "" : NEW_PASSWORD))
+                        .thenReturn(!first || !settings.isSandbox())
                 : Mono.just(false);
     }
 }

@@ -2,6 +2,7 @@ package org.bandeng.setup.web;
 
 import java.util.List;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.data.Settings;
 import org.bandeng.notification.AccountChannels;
 import org.bandeng.notification.Channel;
 import org.bandeng.setup.TemplateGroup;
@@ -10,15 +11,22 @@ import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ModelAttribute;
 
-/** Lets the inbox name the templates that the account could use but lacks, such as those that an update has added. */
+/** Lets the inbox say what is left to set up. */
 @ControllerAdvice
 @RequiredArgsConstructor
-class MissingTemplatesAdvice {
+class InboxHintsAdvice {
 
     private final List<TemplateGroup> shipped = TemplateGroup.shipped();
     private final MessageTemplates templates;
     private final AccountChannels account;
+    private final Settings settings;
 
+    @ModelAttribute("sandbox")
+    boolean sandbox() {
+        return settings.isSandbox();
+    }
+
+    /** Returns the templates that the account could use but lacks, such as those that an update has added. */
     @ModelAttribute("missingTemplates")
     List<String> missingTemplates(ServerHttpRequest request) {
         if (!request.getPath().value().equals("/inbox") || !account.offers(Channel.TEMPLATE)) {

@@ -6,29 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bandeng.support.Browser;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tour of the README in two windows: a resident's phone and the inbox of the staff. */
+/** Two windows: a resident's phone and the inbox of the staff. */
 class BrowserTourIT {
 
-    private static TestProgram program;
-
-    @BeforeAll
-    static void start() {
-        program = TestProgram.start(PreparedData.directory(), "--bandeng.community.name=幸福里社区");
-    }
-
-    @AfterAll
-    static void stop() {
-        program.close();
-    }
+    private final TestProgram program = TestEnvironment.sandbox();
 
     @Test
     void aResidentAndAClerkMeet(@TempDir Path folder) throws Exception {

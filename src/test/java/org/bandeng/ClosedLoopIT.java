@@ -3,15 +3,11 @@ package org.bandeng;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.DayOfWeek;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.ResidentId;
@@ -20,6 +16,7 @@ import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.MutableClock;
 import org.bandeng.support.PreparedData;
+import org.bandeng.support.ProgramSnapshot;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -29,7 +26,6 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketRepository;
-import org.bandeng.ticket.routing.RoutingRules;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,6 +51,7 @@ class ClosedLoopIT {
     private TestResident stewardChen;
     private TestResident stewardSun;
     private Staff wangFang;
+    private ProgramSnapshot mondayMorning;
 
     @BeforeAll
     void openTheOffice() {
@@ -73,6 +70,7 @@ class ClosedLoopIT {
         stewardChen = bound("陈秀英");
         stewardSun = bound("孙志强");
         wangFang = Staff.wangFang(program);
+        mondayMorning = new ProgramSnapshot(program);
     }
 
     @AfterAll
@@ -83,15 +81,14 @@ class ClosedLoopIT {
     @BeforeEach
     void aNewWeekBegins() {
         weChat.works();
-        // Otherwise the stewards would still have the tickets of earlier tests.
-        program.rows(
-                "update ticket set status = 'withdrawn', due_at = null, remind_at = null, outcome = null, waiting_for = null, waiting_since = null, merged_into = null");
-        mondayMorning();
+        clock.becomes("2026-11-23T10:00");
         auntLi = TestResident.of(program);
         uncleWang = TestResident.of(program);
-        // After two days without a message, a user can be notified only by template.
-        stewardChen.says("我的任务");
-        stewardSun.says("我的任务");
+    }
+
+    @AfterEach
+    void theWeekIsTakenBack() {
+        mondayMorning.restore();
     }
 
     @Test
@@ -102,16 +99,6 @@ class ClosedLoopIT {
         fitterQian.event("unsubscribe", "");
 
         assertThat(uncleWang.says("12号楼1单元着火了")).contains("没有能直接叫到的人", "119");
-    }
-
-    /** Skips public holidays, which would move the deadlines. */
-    private void mondayMorning() {
-        LocalDate monday = LocalDate.now(clock).with(TemporalAdjusters.next(DayOfWeek.MONDAY));
-        BusinessCalendar calendar = program.bean(RoutingRules.class).calendar();
-        while (!calendar.unusualDays(monday, monday.plusWeeks(2)).isEmpty()) {
-            monday = monday.plusWeeks(1);
-        }
-        clock.becomes(monday + "T10:00");
     }
 
     private TestResident bound(String name) {

@@ -3,6 +3,7 @@ package org.bandeng;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.support.TestTime;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.Test;
 
@@ -38,11 +40,13 @@ class KillIT {
      * timer action is one transaction: committed work is not repeated, and the rest is done after the restart.
      */
     @Test
-    void aKilledProgramLosesNothingAndRepeatsNothing() {
+    void aKilledProgramLosesNothingAndRepeatsNothing() throws IOException {
         weChat.works();
         List<TestResident> waiting = ticketsThatBecomeLate();
 
-        PackagedProgram killed = PackagedProgram.start(data, arguments);
+        // For root, the data go to another user here, and come back at the next start.
+        PackagedProgram killed = PackagedProgram.launchWithoutNamespaces(data, arguments);
+        killed.address();
         List<CompletableFuture<Void>> busy = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             busy.add(CompletableFuture.runAsync(() -> reportUntilItIsKilled(killed.address())));
@@ -53,7 +57,7 @@ class KillIT {
         killed.kill();
         CompletableFuture.allOf(busy.toArray(CompletableFuture[]::new)).join();
 
-        try (TestProgram program = TestProgram.start(data, arguments)) {
+        try (TestProgram program = TestProgram.start(data, List.of(TestTime.Real.class), arguments)) {
             assertThat(escalated(program)).as("it was killed in the middle").isBetween(1L, LATE_TICKETS - 1L);
             registered.forEach((resident, number) ->
                     assertThat(resident.via(program).says("查进度")).contains("编号 " + number));
@@ -81,7 +85,7 @@ class KillIT {
 
     private List<TestResident> ticketsThatBecomeLate() {
         List<TestResident> residents = new ArrayList<>();
-        try (TestProgram program = TestProgram.start(data, arguments)) {
+        try (TestProgram program = TestProgram.start(data, List.of(TestTime.Real.class), arguments)) {
             for (int i = 0; i < LATE_TICKETS / 4; i++) {
                 TestResident resident = TestResident.of(program);
                 resident.says("你好");

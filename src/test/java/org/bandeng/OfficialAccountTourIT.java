@@ -6,10 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bandeng.support.Browser;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.PreparedData;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,12 +21,7 @@ class OfficialAccountTourIT {
 
     @BeforeAll
     static void start() {
-        program = TestProgram.start(PreparedData.directory(), "--bandeng.community.name=幸福里社区");
-    }
-
-    @AfterAll
-    static void stop() {
-        program.close();
+        program = TestEnvironment.sandbox();
     }
 
     @Test

@@ -9,15 +9,11 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
-import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
 import org.bandeng.directory.importer.DirectoryImportService;
@@ -25,7 +21,7 @@ import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.MutableClock;
 import org.bandeng.support.PreparedData;
-import org.bandeng.support.SharedPrograms;
+import org.bandeng.support.ProgramSnapshot;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -35,15 +31,19 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Base class for scenarios that span weeks. Provides a convenor, a steward, a fitter, a fake WeChat and a manual clock. */
+@ResourceLock("town")
 public abstract class TownStories {
 
     private static final int MOST_FORMS = 5;
 
-    protected static final FakeWeChat weChat = TestEnvironment.weChat();
+    protected static final FakeWeChat weChat = new FakeWeChat();
     protected static final MutableClock clock = MutableClock.Months.clock();
     protected static final TestProgram program = start();
     protected static final Staff wangFang = Staff.wangFang(program);
@@ -51,8 +51,7 @@ public abstract class TownStories {
     protected static final TestResident fitterZhao = linked("赵师傅");
     protected static final TestResident convenor = linked("管理员");
 
-    /** Colleagues take part in every story, and must not seem to hear what an earlier one told them. */
-    private static volatile long lastEarlierMessage;
+    private static final ProgramSnapshot MONDAY_MORNING = new ProgramSnapshot(program);
 
     protected final Clerk clerk = new Clerk(program);
     private int forms;
@@ -63,7 +62,7 @@ public abstract class TownStories {
             Path templates = dialogs.resolve("templates.yaml");
             Files.writeString(
                     templates, Files.readString(templates).replace("template: sandbox-", "template: TEMPLATE_"));
-            // The week of a story depends on the order of the tests, so no week may have holidays.
+            // Stories count in plain weeks, and the longer ones pass New Year.
             Path calendar = dialogs.resolve("calendar.yaml");
             Files.writeString(calendar, Files.readString(calendar).replaceFirst("(?s)\nyears:.*", "\n"));
         } catch (IOException e) {
@@ -74,6 +73,7 @@ public abstract class TownStories {
                 List.of(MutableClock.Months.class),
                 TestEnvironment.arguments(
                         "--bandeng.wechat.compatible=true",
+                        "--bandeng.wechat.api-base-url=" + weChat.address(),
                         "--bandeng.session.longest=3650d",
                         "--bandeng.robot.url=" + weChat.address() + "/robot/send?access_token=T",
                         "--bandeng.robot.secret=SEC0",
@@ -86,34 +86,30 @@ public abstract class TownStories {
                 赵师傅,物业维修,幸福里,1,
                 """)))
                 .block();
-        return SharedPrograms.add(started);
+        return started;
+    }
+
+    @BeforeAll
+    static void resumeJobs() {
+        program.resumeJobs();
+    }
+
+    @AfterAll
+    static void pauseJobs() {
+        program.pauseJobs();
     }
 
     @BeforeEach
-    void aNewWeekBegins() throws Exception {
+    void theStoryBegins() throws Exception {
         weChat.works();
         weChat.answers("/robot/send", 0, "ok");
-        clock.becomes(today().with(TemporalAdjusters.next(DayOfWeek.MONDAY)) + "T09:00");
         clerk.logIn("admin", Staff.PASSWORD);
-        Stream.of(stewardChen, fitterZhao, convenor).forEach(colleague -> colleague.says("取消"));
-        // The cache may still hold somebody as unreachable who unfollowed in the previous test.
-        program.bean(AreaRoleRepository.class).invalidateCache();
     }
-    /** Closes everything that is still open, so that it does not affect the next test. */
+
+    /** Each story begins on the same Monday morning, in the same town. */
     @AfterEach
     void theStoryEnds() {
-        lastEarlierMessage = (long) program.value("select coalesce(max(id), 0) from message");
-        program.rows("update topic set status = 'dropped', chair_id = null, updated_at = '2000-01-01'");
-        program.rows("update activity set status = 'done'");
-        program.rows("delete from visit_recipient");
-        program.rows("update resident set with_staff_since = null");
-        program.rows("delete from conversation_wait");
-        program.rows("delete from ticket_task where kind = 'call-back'");
-        program.rows(
-                "update resident set followed = id in (select resident_id from staff where resident_id is not null)");
-        program.rows("update message set question_until = null where question_until is not null");
-        program.rows(
-                "update ticket set status = 'withdrawn', due_at = null, remind_at = null, outcome = null, waiting_for = null, waiting_since = null, merged_into = null");
+        MONDAY_MORNING.restore();
     }
 
     /** WeChat has a message before it is recorded as sent. That record must not get the later time. */
@@ -220,7 +216,7 @@ public abstract class TownStories {
     protected static List<String> heard(TestResident resident, String names) {
         return program.rows("""
                 select content from message m join delivery d on d.message_id = m.id
-                where m.resident_id = %s and notice <> '' and notice ~ '%s' and status = 'sent' and m.id > %d order by m.id desc""".formatted(idOf(resident), names, lastEarlierMessage)).stream()
+                where m.resident_id = %s and notice <> '' and notice ~ '%s' and status = 'sent' order by m.id desc""".formatted(idOf(resident), names)).stream()
                 .map(row -> (String) row.get("content"))
                 .toList();
     }

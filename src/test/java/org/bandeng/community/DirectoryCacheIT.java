@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.spi.ConnectionFactory;
-import java.time.Clock;
 import org.bandeng.crypto.Secrets;
 import org.bandeng.data.Sql;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
@@ -28,8 +28,7 @@ class DirectoryCacheIT {
 
     private final Sql sql = new Sql(DatabaseClient.create(connections));
     private final DirectoryCache cache = new DirectoryCache(sql);
-    private final StaffRepository staff =
-            new StaffRepository(sql, program.bean(Secrets.class), Clock.systemUTC(), cache);
+    private final StaffRepository staff = new StaffRepository(sql, program.bean(Secrets.class), TestTime.CLOCK, cache);
     private final TransactionalOperator transaction =
             TransactionalOperator.create(new R2dbcTransactionManager(connections));
     private final StaffId wu = staff.add("wu" + System.nanoTime(), "吴敏", StaffMember.Role.VIEWER, "{noop}x")

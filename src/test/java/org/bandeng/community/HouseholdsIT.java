@@ -11,17 +11,16 @@ import java.util.Map;
 import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.poll.PollService;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Places, flats, the register and binding polls. */
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(ConsoleCapture.class)
 class HouseholdsIT extends EmptyOffice {
 
     @Test
@@ -201,7 +200,7 @@ class HouseholdsIT extends EmptyOffice {
     }
 
     @Test
-    void theRegisterIsEncryptedAndHasNoIdNumber(CapturedOutput log) throws Exception {
+    void theRegisterIsEncryptedAndHasNoIdNumber(ConsoleCapture.Output log) throws Exception {
         String file = "小区,楼栋,单元,房号,姓名,身份证号,电话,备注\n杏花村,1,1,101,郑淑芬,%1$s,13800000011,独居 %1$s\n".formatted(ID_NUMBER);
         Document preview = preview(file);
         assertThat(preview.text()).contains("读到 1 户、1 个人", "杏花村1号楼1单元 101", "“身份证号”一列没有读");
@@ -215,7 +214,7 @@ class HouseholdsIT extends EmptyOffice {
         assertThat(page(flat("杏花村1号楼1单元", "101")).select("#occupants li"))
                 .singleElement()
                 .satisfies(row -> assertThat(row.text()).contains("郑淑芬 独居 13800000012"));
-        assertThat(program.value("select schema_to_xml('public', true, false, '')::text") + log.getAll())
+        assertThat(program.value("select schema_to_xml('public', true, false, '')::text") + log.all())
                 .doesNotContain("19500203", "郑淑芬", "1380000001");
         assertThat(admin.fillIn(preview, "/inbox/households/import")).contains("problem=register-expired");
         String flat = flat("杏花村1号楼1单元", "101");

@@ -21,7 +21,6 @@ import org.bandeng.directory.importer.DirectoryPreview;
 import org.bandeng.spreadsheet.ImportLimiter;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -29,7 +28,6 @@ import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,17 +60,11 @@ class DirectoryIT {
 
     @BeforeAll
     void openTheOffice() throws Exception {
-        program = TestProgram.start(
-                PreparedData.directory(), TestEnvironment.arguments("--bandeng.wechat.compatible=true"));
+        program = TestEnvironment.program();
         files = program.bean(DirectoryImportService.class);
         files.importFiles(files(PLACES, PEOPLE)).block();
         clerk = new Clerk(program);
         clerk.logIn("admin", Staff.PASSWORD);
-    }
-
-    @AfterAll
-    void closeTheOffice() {
-        program.close();
     }
 
     @BeforeEach

@@ -15,7 +15,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.bandeng.inbox.web.QueueController;
 import org.bandeng.support.Clerk;
-import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -26,7 +25,6 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -47,8 +45,7 @@ class ListsIT {
     @BeforeAll
     void thereAreManyTickets() throws Exception {
         TestEnvironment.weChat().works();
-        program = TestProgram.start(
-                PreparedData.directory(), TestEnvironment.arguments("--bandeng.wechat.compatible=true"));
+        program = TestEnvironment.program();
         TestResident auntLi = TestResident.of(program);
         auntLi.says("你好");
         wangFang = Staff.wangFang(program);
@@ -58,11 +55,6 @@ class ListsIT {
         }
         clerk = new Clerk(program);
         clerk.logIn("admin", Staff.PASSWORD);
-    }
-
-    @AfterAll
-    void close() {
-        program.close();
     }
 
     private Document list(String query) throws Exception {

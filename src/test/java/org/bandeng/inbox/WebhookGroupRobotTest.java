@@ -12,10 +12,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
-import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import org.bandeng.notification.staff.GroupRobot;
+import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -102,6 +102,6 @@ class WebhookGroupRobotTest {
         changes.forEach((name, value) -> settings.put("robot." + name, value));
         RobotProperties properties =
                 new Binder(new MapConfigurationPropertySource(settings)).bindOrCreate("robot", RobotProperties.class);
-        return new WebhookGroupRobot(properties, WebClient.builder(), Clock.systemUTC());
+        return new WebhookGroupRobot(properties, WebClient.builder(), TestTime.CLOCK);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.bandeng.support.MutableClock;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -63,7 +63,7 @@ class DeliveryPromiseIT {
     private static final class Story {
 
         private final Random chance;
-        private final MutableClock clock = new MutableClock(Instant.now().truncatedTo(ChronoUnit.MILLIS));
+        private final MutableClock clock = new MutableClock(TestTime.now().truncatedTo(ChronoUnit.MILLIS));
         private final UnreliableDelivery platform;
         private final MessageQuota messageQuota;
         private final Outbox outbox;

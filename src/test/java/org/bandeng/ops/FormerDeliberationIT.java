@@ -20,7 +20,7 @@ class FormerDeliberationIT {
                 (1, 'remark', '老周：杆子太高', 'answered', '降半米'), (2, 'remark', '王姐：南墙没有太阳', null, ''),
                 (1, 'option', '装在南墙', null, '')) r(position, kind, words, outcome, answer) where number = 110;
             update occasion set monthly = true where number = 111;
-            insert into works_check select id, 4, '油漆', current_date + 20 from works;
+            insert into works_check select id, 4, '油漆', now()::date + 20 from works;
             insert into roster (name, venue, tasks, starts, ends, days, created_at)
             values ('会客厅值班', '会客厅', '开门', '9:00', '11:00', '{1,2,3,4,5,6,7}', now());
             insert into roster_member select r.id, p.id, now() from roster r, resident p where open_id like 'oSamplewu%';

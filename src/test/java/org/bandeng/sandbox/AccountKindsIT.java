@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
@@ -30,10 +28,11 @@ import org.bandeng.notification.NotificationService;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
+import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.support.TestTime;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.wechat.AccountMenu;
@@ -61,16 +60,11 @@ class AccountKindsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        program = TestProgram.start(PreparedData.directory(), "--bandeng.community.name=幸福里社区");
-        // The demo's repairers have duty hours, and the tests run at any hour.
-        program.rows("update post set duty = ''");
-        program.bean(AreaRoleRepository.class).invalidateCache();
+        program = TestEnvironment.sandbox();
         browser = Browser.open(Browser.PHONE);
         wangFang = Staff.wangFang(program);
         admin = new Clerk(program);
         admin.logIn("admin", Staff.PASSWORD);
-        await().atMost(PATIENCE)
-                .until(() -> program.bean(AccountRights.class).status().isChecked());
         for (Map<String, Object> row :
                 program.rows("select id from staff where name in ('陈秀英', '孙志强', '赵师傅', '钱师傅')")) {
             Phone phone = newPhone();
@@ -87,7 +81,6 @@ class AccountKindsIT {
     @AfterAll
     static void stop() {
         browser.close();
-        program.close();
     }
 
     @ParameterizedTest
@@ -349,7 +342,7 @@ class AccountKindsIT {
     /** Returns what the phone showed meanwhile. */
     private static String says(Phone phone, String words) {
         int before = phone.lines().size();
-        phone.renewQuota(Phone.Interaction.WROTE, Instant.now());
+        phone.renewQuota(Phone.Interaction.WROTE, TestTime.now());
         program.bean(WebhookClient.class)
                 .sendMessage(phone, "text", Map.of("Content", words))
                 .block();
@@ -374,7 +367,7 @@ class AccountKindsIT {
                 new OpenId(phone.openId()),
                 "gh_sandbox",
                 RandomCodes.hex(10),
-                Instant.now(),
+                TestTime.now(),
                 MessagingWindow.MESSAGE,
                 new InboundMessage.Content.Text(words, ""));
     }

@@ -82,9 +82,10 @@ class SetupGuideIT {
 
     @Test
     @Order(1)
-    void theFirstLoginOpensTheGuide() throws Exception {
+    void theGuideOpensAfterTheFirstPasswordIsChanged() throws Exception {
         String first = Files.readString(DATA.resolve("first-password"));
-        assertThat(logIn(admin, first)).isEqualTo("/inbox/setup");
+        assertThat(logIn(admin, first)).isEqualTo("/inbox");
+        assertThat(page("/inbox").select("#sandbox a[href=/inbox/setup]")).hasSize(1);
         assertThat(logIn(new Clerk(program), first)).isEqualTo("/inbox");
         assertThat(open())
                 .contains("password", "name", "hours", "address", "account", "directory", "stewards", "qr", "test");

@@ -20,6 +20,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.data.DueJob;
 import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.notification.OutboxRelay;
+import org.bandeng.support.DatabaseSnapshot;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
@@ -106,22 +107,19 @@ final class SimulatedProgram implements AutoCloseable {
                 TestEnvironment.arguments(
                         "--bandeng.wechat.compatible=true",
                         "--bandeng.job-interval=1d",
-                        // The tables are tiny, so planning a statement would take longer than running it.
-                        "--spring.r2dbc.properties.options=jit=off;plan_cache_mode=force_generic_plan;synchronous_commit=off",
                         "--bandeng.session.longest=36500d",
                         "--bandeng.conversation.rate-limit=1000000",
-                        "--bandeng.api.rate-limit=1000000",
-                        "--logging.level.org.bandeng=warn"));
+                        "--bandeng.api.rate-limit=1000000"));
         program.bean(ThreadPoolTaskScheduler.class).stop();
         program.bean(OutboxRelay.class).stop();
         clock = program.bean(SimulatedClock.class);
         jobs = program.bean(DueJobs.class).find();
         connection = new SingleConnectionDataSource(program.openDatabase(), true);
         database = new JdbcTemplate(connection);
-        database.execute("set jit = off; set plan_cache_mode = force_generic_plan; set synchronous_commit = off");
+        database.execute("set jit = off");
         hireStaff();
         entryPoints = new EntryPoints(program, staffIds.get(Person.VIEWER));
-        firstMorning = new DatabaseSnapshot(database);
+        firstMorning = new DatabaseSnapshot(program);
     }
 
     private void hireStaff() {
@@ -144,6 +142,7 @@ final class SimulatedProgram implements AutoCloseable {
     void reset() {
         clock.set(SimulatedClock.START);
         firstMorning.restore();
+        database.execute("vacuum ticket, ticket_event, message, delivery, resident, place, staff, job");
         program.bean(PlaceRepository.class).invalidateCache();
         program.bean(AreaRoleRepository.class).invalidateCache();
         program.bean(WorkloadListener.class).reload().block();

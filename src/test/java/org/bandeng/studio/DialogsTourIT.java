@@ -17,27 +17,20 @@ import org.bandeng.support.PreparedData;
 import org.bandeng.support.ShippedDialogs;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** A dialog author inspects a conversation in the simulator, publishes a new version and rolls it back. */
 class DialogsTourIT {
 
-    private static final Path FOLDER = copyOfTheShippedDialogs();
+    private static final Path FOLDER = Path.of(TestEnvironment.sandbox().property("bandeng.dialogs.path"));
     private static final Duration SOON = Duration.ofSeconds(30);
 
     private static TestProgram program;
 
     @BeforeAll
     static void start() {
-        program = TestProgram.start(
-                PreparedData.directory(), "--bandeng.community.name=幸福里社区", "--bandeng.dialogs.path=" + FOLDER);
-    }
-
-    @AfterAll
-    static void stop() {
-        program.close();
+        program = TestEnvironment.sandbox();
     }
 
     @Test
@@ -45,6 +38,8 @@ class DialogsTourIT {
         try (Browser phone = Browser.open(Browser.DESKTOP)) {
             phone.go(program.address() + "/simulator");
             phone.awaitWords("#chat", "小板凳");
+            assertThat(phone.text(".simulator-trace")).isEqualTo("机器人在想什么");
+            phone.press("机器人在想什么");
             phone.awaitWords(".simulator-trace", "现在没有正在登记的事");
             phone.says("报修灯");
             phone.awaitWords("#chat", "几号楼几单元");
@@ -276,6 +271,36 @@ class DialogsTourIT {
             assertThat(program.rows("select 1 from ticket where summary like '%多久：好几天'"))
                     .hasSize(1);
             assertThat(desk.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    void publishingTakesTheEditOfAFormAlong() throws IOException {
+        try (Browser desk = Browser.open(Browser.DESKTOP)) {
+            desk.waitUpTo(SOON.multipliedBy(2));
+            desk.go(program.address() + "/inbox/dialogs/praise.yaml").logIn("admin");
+            desk.find(".CodeMirror");
+            desk.press("改一句话");
+            desk.fill("#reword textarea", "{没有这一项}");
+            // Both clicks come before the server can answer the first.
+            String both =
+                    "document.querySelector('#reword button').click(); document.querySelector('#publish').click()";
+            desk.script(both);
+            desk.awaitWords("#status", "没有这一项");
+            desk.find("#publish:enabled");
+            assertThat(desk.text("main")).doesNotContain("已发布");
+
+            desk.fill("#reword textarea", "想夸夸哪一位？");
+            desk.script(both);
+            desk.awaitWords("main", "已发布");
+            assertThat(Files.readString(FOLDER.resolve("praise.yaml"))).contains("想夸夸哪一位？");
+
+            desk.go(program.address() + "/inbox/dialogs/praise.yaml").find(".CodeMirror");
+            desk.press("改一句话");
+            desk.type("#reword textarea", "请说。");
+            desk.press("发布");
+            desk.awaitWords("main", "已发布");
+            assertThat(Files.readString(FOLDER.resolve("praise.yaml"))).contains("请说。");
         }
     }
 

@@ -175,6 +175,23 @@ public final class Browser implements AutoCloseable {
                 return clickUnlessCovered(all('button, summary').filter(hasCaption).findLast(isShown));""", caption);
     }
 
+    /** Presses the button in the innermost row that has these words. */
+    public void pressBeside(String words, String caption) {
+        awaitScript("""
+                const buttons = all('button').filter(button => button.textContent.trim() === '%s' && isShown(button));
+                const rowOf = at => buttons.some(other => other !== at && at.parentElement.contains(other) && !at.contains(other)) ? at : rowOf(at.parentElement);
+                return clickUnlessCovered(buttons.find(button => rowOf(button).textContent.includes(arguments[0])));""".formatted(caption), words);
+    }
+
+    /** Follows the first link that begins with these words, and waits for its page. */
+    public void follow(String words) {
+        script("window.left = true");
+        awaitScript(
+                "return clickUnlessCovered(all('a').filter(isShown).find(link => link.textContent.trim().startsWith(arguments[0])))",
+                words);
+        awaitScript("return !window.left && document.readyState === 'complete'", words);
+    }
+
     /** Waits until the element contains the text. */
     public String awaitWords(String css, String words) {
         return waiting()

@@ -1,6 +1,5 @@
 package org.bandeng.support;
 
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Deque;
@@ -8,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.stream.Stream;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -23,7 +21,7 @@ final class Chromium {
      * Chromium without its own user interface, which needs less CPU. Debian's wrapper in {@code /usr/bin} does not pass on
      * signals, so the browser would outlive the test.
      */
-    private static final String HEADLESS_SHELL = "/usr/lib/chromium/chromium-headless-shell";
+    private static final Path HEADLESS_SHELL = Path.of("/usr/lib/chromium/chromium-headless-shell");
 
     private static final Deque<ChromeDriver> IDLE = new ConcurrentLinkedDeque<>();
 
@@ -70,7 +68,6 @@ final class Chromium {
         ChromeOptions options = new ChromeOptions();
         options.addArguments(
                 "--headless",
-                "--no-sandbox",
                 "--disable-gpu",
                 "--disable-dev-shm-usage",
                 "--disable-background-networking",
@@ -78,27 +75,27 @@ final class Chromium {
                 "--disable-sync",
                 "--no-first-run",
                 // Fewer processes need less CPU.
-                "--no-zygote",
                 "--in-process-gpu",
                 "--enable-features=NetworkServiceInProcess2",
                 "--disable-features=RenderDocument,SpareRendererForSitePerProcess",
                 "--force-device-scale-factor=1",
                 "--window-size=1440,900");
-        Optional.of(HEADLESS_SHELL)
-                .filter(path -> Files.isExecutable(Path.of(path)))
-                .or(() -> find("chromium", "chromium-browser", "google-chrome"))
-                .ifPresent(options::setBinary);
+        options.setBinary(binary().toFile());
+        if (System.getProperty("user.name").equals("root")) {
+            // Chromium refuses to start as root with its sandbox. Without the sandbox it needs no zygote process.
+            options.addArguments("--no-sandbox", "--no-zygote");
+        }
         options.setCapability("goog:loggingPrefs", Map.of(LogType.BROWSER, "ALL"));
-        ChromeDriverService.Builder service = new ChromeDriverService.Builder();
-        find("chromedriver").ifPresent(path -> service.usingDriverExecutable(new File(path)));
-        return new ChromeDriver(service.build(), options);
+        ChromeDriverService service = new ChromeDriverService.Builder()
+                .usingDriverExecutable(SystemProgram.find("chromedriver").toFile())
+                .build();
+        return new ChromeDriver(service, options);
     }
 
-    private static Optional<String> find(String... programs) {
-        return Stream.of(programs)
-                .flatMap(program -> Stream.of("/usr/bin/", "/usr/local/bin/", "/usr/lib/chromium-browser/")
-                        .map(folder -> folder + program))
-                .filter(path -> Files.isExecutable(Path.of(path)))
-                .findFirst();
+    private static Path binary() {
+        Path found = SystemProgram.find("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
+        return found.endsWith(HEADLESS_SHELL.getFileName()) && Files.isExecutable(HEADLESS_SHELL)
+                ? HEADLESS_SHELL
+                : found;
     }
 }

@@ -27,11 +27,22 @@ import org.jsoup.nodes.FormElement;
 public final class Clerk {
 
     private final TestProgram program;
-    private final HttpClient http =
-            HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+    private final String address;
+    private final HttpClient http;
 
     public Clerk(TestProgram program) {
+        this(program, program.address(), HttpClient.newBuilder());
+    }
+
+    /** Reaches the program through a proxy. */
+    public Clerk(TestProgram program, Nginx proxy) throws Exception {
+        this(program, proxy.address(), HttpClient.newBuilder().sslContext(proxy.trust()));
+    }
+
+    private Clerk(TestProgram program, String address, HttpClient.Builder client) {
         this.program = program;
+        this.address = address;
+        this.http = client.cookieHandler(new CookieManager()).build();
     }
 
     public HttpResponse<String> logIn(String username, String password) throws Exception {
@@ -107,7 +118,7 @@ public final class Clerk {
                         .formatted(boundary, field, name, text)));
         body.append("--").append(boundary).append("--\r\n");
         return http.send(
-                HttpRequest.newBuilder(URI.create(program.address() + action))
+                HttpRequest.newBuilder(URI.create(address + action))
                         .header("Content-Type", "multipart/form-data; boundary=" + boundary)
                         .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
                         .build(),
@@ -139,7 +150,7 @@ public final class Clerk {
         }
         body.write("--%s--\r\n".formatted(boundary).getBytes(StandardCharsets.UTF_8));
         return http.send(
-                HttpRequest.newBuilder(URI.create(program.address() + action))
+                HttpRequest.newBuilder(URI.create(address + action))
                         .header("Content-Type", "multipart/form-data; boundary=" + boundary)
                         .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))
                         .build(),
@@ -148,7 +159,7 @@ public final class Clerk {
 
     public HttpResponse<String> get(String path) throws Exception {
         return http.send(
-                HttpRequest.newBuilder(URI.create(program.address() + path))
+                HttpRequest.newBuilder(URI.create(address + path))
                         .header("Accept", "text/html, */*;q=0.5")
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
@@ -157,8 +168,7 @@ public final class Clerk {
     /** The bytes of a file. */
     public byte[] download(String path) throws Exception {
         return http.send(
-                        HttpRequest.newBuilder(URI.create(program.address() + path))
-                                .build(),
+                        HttpRequest.newBuilder(URI.create(address + path)).build(),
                         HttpResponse.BodyHandlers.ofByteArray())
                 .body();
     }
@@ -166,8 +176,7 @@ public final class Clerk {
     /** Starts a download. It goes on only as fast as the caller reads. */
     public InputStream open(String path) throws Exception {
         return http.send(
-                        HttpRequest.newBuilder(URI.create(program.address() + path))
-                                .build(),
+                        HttpRequest.newBuilder(URI.create(address + path)).build(),
                         HttpResponse.BodyHandlers.ofInputStream())
                 .body();
     }
@@ -175,7 +184,7 @@ public final class Clerk {
     /** Posts an encoded form body, in which field names may repeat. */
     public HttpResponse<String> postForm(String path, String body) throws Exception {
         return http.send(
-                HttpRequest.newBuilder(URI.create(program.address() + path))
+                HttpRequest.newBuilder(URI.create(address + path))
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .header("Accept", "text/html, */*;q=0.5")
                         .POST(HttpRequest.BodyPublishers.ofString(body))
@@ -188,7 +197,7 @@ public final class Clerk {
                 .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("&"));
         return http.send(
-                HttpRequest.newBuilder(URI.create(program.address() + path))
+                HttpRequest.newBuilder(URI.create(address + path))
                         .header("Content-Type", "application/x-www-form-urlencoded")
                         .POST(HttpRequest.BodyPublishers.ofString(body))
                         .build(),
@@ -198,7 +207,7 @@ public final class Clerk {
     /** Listens to a stream of events, a line at a time, until it is closed. */
     public AutoCloseable listen(String path, Consumer<String> line) {
         CompletableFuture<HttpResponse<Void>> stream = http.sendAsync(
-                HttpRequest.newBuilder(URI.create(program.address() + path))
+                HttpRequest.newBuilder(URI.create(address + path))
                         .header("Accept", "text/event-stream")
                         .build(),
                 HttpResponse.BodyHandlers.fromLineSubscriber(new Lines(line)));

@@ -28,8 +28,10 @@ final class JobsOnDemand {
     /** What needs no job has usually happened by then. */
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(200);
 
-    private static final Set<Scheduler> SCHEDULERS = ConcurrentHashMap.newKeySet();
-    private static Instant lastRun = Instant.EPOCH;
+    /** Those of the programs that the present test class uses. Awaitility asks from a thread that the test has started. */
+    private static final InheritableThreadLocal<Set<Scheduler>> SCHEDULERS = new InheritableThreadLocal<>();
+
+    private static final ThreadLocal<Boolean> REGISTERED = ThreadLocal.withInitial(() -> false);
 
     static {
         Awaitility.setDefaultConditionEvaluationListener(condition -> {
@@ -39,14 +41,22 @@ final class JobsOnDemand {
         });
     }
 
-    /** The longer a test has waited, the less likely it waits for a job, so the pauses grow. */
-    static synchronized void testHasWaited(Duration waited) {
-        Duration pause = Duration.between(lastRun, Instant.now());
-        if (waited.compareTo(SHORTEST_PAUSE) >= 0
-                && pause.compareTo(SHORTEST_PAUSE) >= 0
-                && pause.compareTo(waited.dividedBy(4)) >= 0) {
-            lastRun = Instant.now();
-            SCHEDULERS.forEach(Scheduler::runJobs);
+    /** Lets the present test class hurry the jobs of a program. */
+    static void use(ThreadPoolTaskScheduler scheduler) {
+        if (!REGISTERED.get()) {
+            REGISTERED.set(true);
+            SCHEDULERS.set(ConcurrentHashMap.newKeySet());
+            TestClassEnd.add(() -> {
+                REGISTERED.remove();
+                SCHEDULERS.remove();
+            });
+        }
+        SCHEDULERS.get().add((Scheduler) scheduler);
+    }
+
+    static void testHasWaited(Duration waited) {
+        if (SCHEDULERS.get() != null && waited.compareTo(SHORTEST_PAUSE) >= 0) {
+            SCHEDULERS.get().forEach(scheduler -> scheduler.runJobs(waited));
         }
     }
 
@@ -60,13 +70,13 @@ final class JobsOnDemand {
     private static final class Scheduler extends ThreadPoolTaskScheduler {
 
         private final List<Runnable> jobs = new CopyOnWriteArrayList<>();
+        private Instant lastRun = Instant.EPOCH;
 
         @Override
         public ScheduledFuture<?> scheduleWithFixedDelay(Runnable job, Instant first, Duration delay) {
             Runnable exclusive = withoutOverlap(job);
             if (delay.equals(INTERVAL)) {
                 jobs.add(exclusive);
-                SCHEDULERS.add(this);
             }
             return super.scheduleWithFixedDelay(exclusive, first, delay);
         }
@@ -85,16 +95,13 @@ final class JobsOnDemand {
             };
         }
 
-        void runJobs() {
-            if (isRunning()) {
+        /** The longer a test has waited, the less likely it waits for a job, so the pauses grow. */
+        synchronized void runJobs(Duration waited) {
+            Duration pause = Duration.between(lastRun, Instant.now());
+            if (isRunning() && pause.compareTo(SHORTEST_PAUSE) >= 0 && pause.compareTo(waited.dividedBy(4)) >= 0) {
+                lastRun = Instant.now();
                 jobs.forEach(this::execute);
             }
-        }
-
-        @Override
-        public void destroy() {
-            SCHEDULERS.remove(this);
-            super.destroy();
         }
     }
 }

@@ -37,6 +37,10 @@ public final class MutableClock extends Clock {
         now = next;
     }
 
+    void rewindTo(Instant earlier) {
+        now = earlier;
+    }
+
     @Override
     public Instant instant() {
         return now;
@@ -52,11 +56,11 @@ public final class MutableClock extends Clock {
         return Clock.fixed(now, other);
     }
 
-    /** Provides a shared mutable clock in Shanghai time. Not annotated, so that component scanning skips it. */
+    /** Provides a shared clock that stands at 9:00 on a Monday in Shanghai. Not annotated, so that component scanning skips it. */
     public static class Time {
 
         private static final MutableClock CLOCK =
-                new MutableClock(Instant.parse("2026-11-23T02:00:00Z"), ZoneId.of("Asia/Shanghai"));
+                new MutableClock(Instant.parse("2026-11-23T01:00:00Z"), ZoneId.of("Asia/Shanghai"));
 
         @Bean
         @Primary
@@ -69,11 +73,11 @@ public final class MutableClock extends Clock {
         }
     }
 
-    /** Provides a separate clock for long scenarios, so that they do not advance the time of other tests. */
+    /** Provides such a clock for the town's stories, which run beside other tests. */
     public static class Months {
 
         private static final MutableClock CLOCK =
-                new MutableClock(Instant.parse("2026-11-23T02:00:00Z"), ZoneId.of("Asia/Shanghai"));
+                new MutableClock(Instant.parse("2026-11-23T01:00:00Z"), ZoneId.of("Asia/Shanghai"));
 
         @Bean
         @Primary

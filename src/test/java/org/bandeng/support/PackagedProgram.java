@@ -34,6 +34,19 @@ public final class PackagedProgram implements AutoCloseable {
 
     /** Starts it; does not wait until it is ready. */
     public static PackagedProgram launch(Path dataDirectory, String... arguments) {
+        return launch(command(dataDirectory, arguments));
+    }
+
+    /** Starts it where {@code unshare} fails, as in most containers. That matters only to root. */
+    public static PackagedProgram launchWithoutNamespaces(Path dataDirectory, String... arguments) throws IOException {
+        Path programs = TestEnvironment.temporary();
+        Files.createSymbolicLink(programs.resolve("unshare"), SystemProgram.find("false"));
+        ProcessBuilder builder = new ProcessBuilder(command(dataDirectory, arguments));
+        builder.environment().put("PATH", programs + File.pathSeparator + System.getenv("PATH"));
+        return launch(builder);
+    }
+
+    private static List<String> command(Path dataDirectory, String... arguments) {
         List<String> command = java(JAR);
         command.addAll(
                 List.of("--bandeng.data-dir=" + dataDirectory, "--bandeng.embedded.binaries=" + TestProgram.BINARIES));
@@ -41,7 +54,7 @@ public final class PackagedProgram implements AutoCloseable {
         if (command.stream().noneMatch(argument -> argument.startsWith("--server.port="))) {
             command.add("--server.port=0");
         }
-        return launch(command);
+        return command;
     }
 
     /** Starts a copy of the jar in a folder, with nothing but the given arguments. */
@@ -90,12 +103,6 @@ public final class PackagedProgram implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    public static PackagedProgram start(Path dataDirectory, String... arguments) {
-        PackagedProgram program = launch(dataDirectory, arguments);
-        program.address();
-        return program;
     }
 
     /** Waits until the application is ready and returns its URL. */

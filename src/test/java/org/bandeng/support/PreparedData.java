@@ -20,6 +20,14 @@ import org.springframework.core.env.Environment;
  */
 public final class PreparedData {
 
+    /** The tables are tiny, so planning a statement again would take longer than running it. */
+    private static final String SETTINGS = """
+            fsync = off
+            synchronous_commit = off
+            full_page_writes = off
+            plan_cache_mode = force_generic_plan
+            """;
+
     private static final Path ORIGINAL = prepare();
 
     private PreparedData() {}
@@ -56,8 +64,10 @@ public final class PreparedData {
                             settings.getRequiredProperty("spring.flyway.password"))
                     .load()
                     .migrate();
-            Files.writeString(
-                    data.resolve("postgresql/data/postgresql.conf"), "fsync = off\n", StandardOpenOption.APPEND);
+            Files.writeString(data.resolve("postgresql/data/postgresql.conf"), SETTINGS, StandardOpenOption.APPEND);
+            // Lets DatabaseSnapshot connect as the superuser, whose password nobody knows.
+            Path access = data.resolve("postgresql/data/pg_hba.conf");
+            Files.writeString(access, "host all postgres 127.0.0.1/32 trust\n" + Files.readString(access));
             return data;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

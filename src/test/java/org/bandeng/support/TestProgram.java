@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.bandeng.BandengApplication;
 import org.bandeng.account.FirstLogin;
 import org.bandeng.community.AreaRoleRepository;
@@ -30,6 +32,7 @@ public final class TestProgram implements AutoCloseable {
 
     private TestProgram(ConfigurableApplicationContext context) {
         this.context = context;
+        resumeJobs();
     }
 
     /** Starts it with its own data directory; arguments as on the command line. */
@@ -64,27 +67,25 @@ public final class TestProgram implements AutoCloseable {
             all.add(argument);
         }
         return new TestProgram(new SpringApplicationBuilder(BandengApplication.class)
-                .sources(FastPasswordEncoding.class, JobsOnDemand.class)
+                .sources(FastPasswordEncoding.class, JobsOnDemand.class, TestTime.class)
                 .sources(parts.toArray(Class[]::new))
                 .run(all.toArray(String[]::new)));
     }
 
-    /** Holds the scheduled jobs back until the program is used again. The outbox goes on sending. */
+    /** Holds the scheduled jobs back until {@link #resumeJobs}; polling takes a tenth of a core. The outbox goes on sending. */
     public synchronized void pauseJobs() {
         context.getBean(ThreadPoolTaskScheduler.class).stop();
         paused = true;
     }
 
-    synchronized void resumeJobs() {
+    /** Lets the jobs run, and sooner while the present test class waits. Call it on the test's own thread. */
+    public synchronized void resumeJobs() {
+        ThreadPoolTaskScheduler scheduler = context.getBean(ThreadPoolTaskScheduler.class);
+        JobsOnDemand.use(scheduler);
         if (paused) {
-            context.getBean(ThreadPoolTaskScheduler.class).start();
+            scheduler.start();
             paused = false;
         }
-    }
-
-    private ConfigurableApplicationContext context() {
-        resumeJobs();
-        return context;
     }
 
     public int port() {
@@ -96,15 +97,23 @@ public final class TestProgram implements AutoCloseable {
     }
 
     public <T> T bean(Class<T> type) {
-        return context().getBean(type);
+        return context.getBean(type);
     }
 
     public <T> T bean(String name, Class<T> type) {
-        return context().getBean(name, type);
+        return context.getBean(name, type);
+    }
+
+    /** Returns the beans of Bandeng's own classes, ordered by name. */
+    List<Object> ownBeans() {
+        return new TreeMap<>(context.getBeansOfType(Object.class, false, false))
+                .values().stream()
+                        .filter(bean -> bean.getClass().getName().startsWith("org.bandeng"))
+                        .toList();
     }
 
     public String property(String name) {
-        return context().getEnvironment().getRequiredProperty(name);
+        return context.getEnvironment().getRequiredProperty(name);
     }
 
     /** Opens a JDBC connection outside the application's pool. */
@@ -134,8 +143,10 @@ public final class TestProgram implements AutoCloseable {
         }
     }
 
-    /** Rows of a query, each a map of its columns. */
-    public List<Map<String, Object>> rows(String sql) {
+    /** Rows of a query, each a map of its columns. In the query, {@code now()} is the time of the program's clock. */
+    public List<Map<String, Object>> rows(String query) {
+        String sql = query.replace(
+                "now()", "'%s'::timestamptz".formatted(bean(Clock.class).instant()));
         List<Map<String, Object>> rows = List.copyOf(
                 bean(DatabaseClient.class).sql(sql).fetch().all().collectList().block());
         if (sql.startsWith("update staff ") || sql.startsWith("insert into staff ")) {

@@ -15,6 +15,7 @@ import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestTime;
 import org.bandeng.ticket.search.TicketFilter;
 import org.bandeng.ticket.search.TicketQueries;
 import org.bandeng.ticket.search.TicketStatistics;
@@ -90,7 +91,7 @@ class LongListsIT {
     @Test
     void theDatabaseCountsAsTheWorkReportDoes() {
         TicketStatistics statistics = program.bean(TicketStatistics.class);
-        Instant from = Instant.now().minus(Duration.ofDays(501));
+        Instant from = TestTime.now().minus(Duration.ofDays(501));
         Instant until = from.plus(Duration.ofDays(2));
 
         Summary counted = statistics

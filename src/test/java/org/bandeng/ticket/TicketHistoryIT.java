@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +14,7 @@ import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -119,7 +119,7 @@ class TicketHistoryIT {
         Actor actor = new Actor(kind, staff);
         if (action == TicketAction.WAIT) {
             OnHold.Reason what = OnHold.Reason.values()[random.nextInt(OnHold.Reason.values().length)];
-            return TicketCommand.hold(actor, what, Instant.now().plus(Duration.ofDays(1)), "等一等");
+            return TicketCommand.hold(actor, what, TestTime.now().plus(Duration.ofDays(1)), "等一等");
         }
         TicketCommand command = TicketCommand.of(action, actor, "随便");
         return action == TicketAction.DISPATCH && random.nextBoolean()

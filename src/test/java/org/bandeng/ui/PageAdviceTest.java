@@ -2,7 +2,7 @@ package org.bandeng.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
+import org.bandeng.support.TestTime;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
@@ -39,7 +39,7 @@ class PageAdviceTest {
 
     private static Model modelOf(MockServerHttpRequest.BaseBuilder<?> request) {
         Model model = new ConcurrentModel();
-        new PageAdvice(new Times(Clock.systemUTC()), null).populate(request.build(), model);
+        new PageAdvice(new Times(TestTime.CLOCK), null).populate(request.build(), model);
         return model;
     }
 }

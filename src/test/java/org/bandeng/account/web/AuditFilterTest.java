@@ -3,7 +3,6 @@ package org.bandeng.account.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.bandeng.account.AuditLog;
 import org.bandeng.account.StaffUser;
 import org.bandeng.community.StaffMember.Role;
 import org.bandeng.data.Sql;
+import org.bandeng.support.TestTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,7 +57,7 @@ class AuditFilterTest {
 
     private static List<String> subjects(MockServerHttpRequest.BaseBuilder<?> request) {
         List<String> subjects = new ArrayList<>();
-        AuditLog log = new AuditLog(Mockito.mock(Sql.class), Clock.systemUTC(), Duration.ZERO) {
+        AuditLog log = new AuditLog(Mockito.mock(Sql.class), TestTime.CLOCK, Duration.ZERO) {
             @Override
             public Mono<Void> record(
                     Action action, @Nullable StaffUser user, String subject, String detail, String address) {

@@ -3,21 +3,20 @@ package org.bandeng.account.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.bandeng.support.Clerk;
+import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(ConsoleCapture.class)
 class ErrorLoggingIT {
 
     private final TestProgram program = TestEnvironment.program();
 
     @Test
-    void aFailedPageIsLoggedWithoutItsAddress(CapturedOutput log) throws Exception {
+    void aFailedPageIsLoggedWithoutItsAddress(ConsoleCapture.Output log) throws Exception {
         Clerk clerk = new Clerk(program);
         clerk.logIn("admin", Staff.PASSWORD);
         program.rows("alter table ticket rename column search to search_away");
@@ -27,6 +26,6 @@ class ErrorLoggingIT {
             program.rows("alter table ticket rename column search_away to search");
         }
 
-        assertThat(log.getAll()).contains("GET /inbox failed").doesNotContain("13912345678");
+        assertThat(log.all()).contains("GET /inbox failed").doesNotContain("13912345678");
     }
 }

@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import javax.crypto.spec.SecretKeySpec;
+import org.bandeng.account.FirstLogin;
 import org.bandeng.account.LoginThrottle;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.community.settings.StoredSettings;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestTime;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
@@ -42,6 +45,18 @@ class LoginIT {
 
     private String logsIn(String password) throws Exception {
         return clerk.logIn(username, password).headers().firstValue("location").orElseThrow();
+    }
+
+    @Test
+    void aRealInstallationsFirstLoginOpensTheGuide() throws Exception {
+        program.bean(StoredSettings.class)
+                .save(Map.of(FirstLogin.SETTING, "first-login"))
+                .block();
+
+        assertThat(clerk.logIn("admin", Staff.PASSWORD).headers().firstValue("location"))
+                .hasValue("/inbox/setup");
+        assertThat(new Clerk(program).logIn("admin", Staff.PASSWORD).headers().firstValue("location"))
+                .hasValue("/inbox");
     }
 
     @Test
@@ -146,7 +161,7 @@ class LoginIT {
         Document begun = Jsoup.parse(another.get("/inbox/account/second-factor").body());
         another.submit(begun, end, Map.of("code", now, "password", Staff.PASSWORD));
         assertThat(hasSecondFactor()).as("the password alone does not end it").isTrue();
-        String next = code(key, Instant.now().plusSeconds(30));
+        String next = code(key, TestTime.now().plusSeconds(30));
         another.submit(begun, end, Map.of("code", next, "password", Staff.PASSWORD));
         assertThat(hasSecondFactor()).isFalse();
     }
@@ -227,7 +242,7 @@ class LoginIT {
     }
 
     private static String code(String base32) throws Exception {
-        return code(base32, Instant.now());
+        return code(base32, TestTime.now());
     }
 
     /** Returns the TOTP code for the given time (RFC 6238). */

@@ -30,18 +30,18 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.media.MediaSource;
 import org.bandeng.media.MediaStore;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.support.TestTime;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.MethodParameter;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.web.bind.annotation.ModelAttribute;
@@ -113,15 +113,15 @@ class SecurityStandardIT {
         StaffMember member = hired();
         byte[] key = beginsSecondFactor(member);
 
-        assertThat(logsIn(member, code(key, Instant.now().minusSeconds(60)))).endsWith("/login?error");
-        assertThat(logsIn(member, code(key, Instant.now()))).endsWith("/inbox");
+        assertThat(logsIn(member, code(key, TestTime.now().minusSeconds(60)))).endsWith("/login?error");
+        assertThat(logsIn(member, code(key, TestTime.now()))).endsWith("/inbox");
     }
 
     @Test
     void aLostPhoneIsRevokedWithItsSessions() throws Exception {
         StaffMember member = hired();
         byte[] key = beginsSecondFactor(member);
-        assertThat(logsIn(member, code(key, Instant.now()))).endsWith("/inbox");
+        assertThat(logsIn(member, code(key, TestTime.now()))).endsWith("/inbox");
         assertThat(clerk.get("/inbox").statusCode()).isEqualTo(200);
 
         Clerk admin = new Clerk(program);
@@ -292,15 +292,15 @@ class SecurityStandardIT {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void theLogHasNoSecretsOrMessages(CapturedOutput console) throws Exception {
+    @ExtendWith(ConsoleCapture.class)
+    void theLogHasNoSecretsOrMessages(ConsoleCapture.Output console) throws Exception {
         TestResident auntLi = TestResident.of(program);
         auntLi.says("我家门铃不响了，电话" + PHONE);
         clerk.logIn("admin", "a-wrong-guess");
         String session = sessionOf(clerk.logIn("admin", Staff.PASSWORD));
         clerk.get("/wechat?openid=" + auntLi.openId());
 
-        assertThat(console.getAll())
+        assertThat(console.all())
                 .contains("A call to /wechat was refused")
                 .doesNotContain(Staff.PASSWORD, "a-wrong-guess", session, auntLi.openId(), PHONE, "门铃");
     }

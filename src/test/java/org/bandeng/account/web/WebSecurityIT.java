@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -20,8 +21,6 @@ import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 
 /** Security headers, cookies and sessions protect pages from other sites and from later users of the browser. */
@@ -103,11 +102,11 @@ class WebSecurityIT {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void aLineBreakForgesNoLineOfTheLog(CapturedOutput console) {
+    @ExtendWith(ConsoleCapture.class)
+    void aLineBreakForgesNoLineOfTheLog(ConsoleCapture.Output console) {
         LoggerFactory.getLogger(WebSecurityIT.class).info("typed: {}", "x\n2026-01-01T00:00:00.000+08:00  INFO forged");
 
-        assertThat(console.getOut()).contains("typed: x\n 2026-01-01");
+        assertThat(console.all()).contains("typed: x\n 2026-01-01");
     }
 
     /** Sends a request as a local HTTPS proxy forwards it; posts the form, if any. */

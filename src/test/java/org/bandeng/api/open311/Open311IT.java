@@ -21,17 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.support.TestTime;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.parser.Parser;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class Open311IT {
 
-    private static final String KEY = "a-partner-of-the-street";
+    private static final String KEY = TestEnvironment.OPEN311_KEY;
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -57,9 +56,7 @@ class Open311IT {
     @BeforeAll
     void thereAreTickets() {
         weChat.works();
-        program = TestProgram.start(
-                PreparedData.directory(),
-                TestEnvironment.arguments("--bandeng.wechat.compatible=true", "--bandeng.open311.api-keys=" + KEY));
+        program = TestEnvironment.program();
         TestResident auntLi = TestResident.of(program);
         lamp = auntLi.reports("我姓李，3号楼2单元501门口的灯坏了，电话13800138000");
         auntLi.says("你好");
@@ -71,7 +68,7 @@ class Open311IT {
 
     @Test
     void noFilterTellsTheHourOfAnEmergency() throws Exception {
-        Instant before = Instant.now();
+        Instant before = TestTime.now();
         String fire = "\"" + TestResident.of(program).reports("7号楼1单元着火了") + "\"";
         try {
             assertThat(emergenciesSince(before.minus(Duration.ofDays(1)))).contains(fire);
@@ -126,11 +123,6 @@ class Open311IT {
                 URI.create(program.address() + "/open311/v2/requests.json?service_code=emergency&start_date=" + start);
         return HTTP.send(HttpRequest.newBuilder(address).build(), HttpResponse.BodyHandlers.ofString())
                 .body();
-    }
-
-    @AfterAll
-    void close() {
-        program.close();
     }
 
     @BeforeEach
@@ -190,7 +182,7 @@ class Open311IT {
         assertThat(shown.path("address").asString()).isEqualTo("幸福里3号楼");
         assertThat(shown.path("agency_responsible").asString()).isEqualTo("幸福里物业服务中心");
         assertThat(OffsetDateTime.parse(shown.path("expected_datetime").asString()))
-                .isAfter(OffsetDateTime.now());
+                .isAfter(OffsetDateTime.now(TestTime.CLOCK));
         assertThat(json.body())
                 .doesNotContain("501", "13800138000", "我姓李", "2单元", quarrel.toString(), "neighbour-dispute");
         assertThat(get("requests/" + quarrel + ".json").statusCode()).isEqualTo(404);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URI;
-import java.time.Clock;
 import java.time.Duration;
 import org.bandeng.community.StaffId;
+import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WebhookTest {
 
     /** It has no threads, so it can only parse. */
-    private final WebhookSender client = new WebhookSender(null, name -> "", Clock.systemUTC());
+    private final WebhookSender client = new WebhookSender(null, name -> "", TestTime.CLOCK);
 
     @Test
     void signsLikeTheStandardsLibraries() {

@@ -15,7 +15,6 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import java.net.URI;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -29,6 +28,7 @@ import org.bandeng.support.ConfidentialScript;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestTime;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketVisibility;
 import org.jsoup.Jsoup;
@@ -222,7 +222,7 @@ class WebhooksIT {
     @Test
     void withoutAWebhookAnEventRunsNoStatement() {
         webhooks.all().block();
-        WebhookOutbox withoutDatabase = new WebhookOutbox(null, webhooks, Clock.systemUTC());
+        WebhookOutbox withoutDatabase = new WebhookOutbox(null, webhooks, TestTime.CLOCK);
 
         assertThat(withoutDatabase.onEvent(null, null)).isSameAs(Mono.empty());
     }

@@ -3,10 +3,12 @@ package org.bandeng.conversation.state;
 import java.time.Duration;
 import org.bandeng.community.OpenId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
+@Isolated("Virtual time replaces the schedulers of the whole JVM")
 class LocalTurnQueueTest {
 
     private static final OpenId LI = new OpenId("oTestAuntLi");

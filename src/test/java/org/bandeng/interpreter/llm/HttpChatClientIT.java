@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.bandeng.data.Sql;
 import org.bandeng.data.outside.ServiceCalls;
 import org.bandeng.data.outside.ServiceDay;
+import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.TestEnvironment;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,13 +29,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Flux;
 
 /** The providers' requests and responses. Every preset's address is replaced by that of a fake. */
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(ConsoleCapture.class)
 class HttpChatClientIT {
 
     private static final FakeModel MODEL = new FakeModel();
@@ -100,11 +99,11 @@ class HttpChatClientIT {
     }
 
     @Test
-    void anAnswerThatIsNotValidIsAFailure(CapturedOutput log) {
+    void anAnswerThatIsNotValidIsAFailure(ConsoleCapture.Output log) {
         MODEL.answers(completion("{}"));
 
         assertThat(client().complete(QUESTION, answer -> false).block()).isNull();
-        assertThat(log).contains("no allowed command");
+        assertThat(log.all()).contains("no allowed command");
     }
 
     @Test
@@ -133,7 +132,7 @@ class HttpChatClientIT {
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("failures")
-    void aFailureIsRecordedWithoutText(ResponseDefinitionBuilder response, String problem, CapturedOutput log) {
+    void aFailureIsRecordedWithoutText(ResponseDefinitionBuilder response, String problem, ConsoleCapture.Output log) {
         MODEL.answers(response);
         HttpChatClient client = client("api-key=sk-hidden");
 
@@ -141,7 +140,7 @@ class HttpChatClientIT {
 
         assertThat(today(client).lastError()).isEqualTo(problem);
         assertThat(today(client).failures()).isOne();
-        assertThat(log.getAll()).contains(problem).doesNotContain("居民的秘密", "楼道灯坏了", "sk-hidden");
+        assertThat(log.all()).contains(problem).doesNotContain("居民的秘密", "楼道灯坏了", "sk-hidden");
     }
 
     @Test

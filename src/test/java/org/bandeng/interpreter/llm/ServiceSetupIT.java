@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.net.http.HttpResponse;
-import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import org.bandeng.community.settings.StoredSettings;
@@ -17,6 +16,7 @@ import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.support.TestTime;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
@@ -104,7 +104,7 @@ class ServiceSetupIT {
         LlmProperties configured = FakeModel.settings("url=" + MODEL.url());
         Settings stored = name -> new ServiceConnection("QWEN", MODEL.url(), "", KEY, true).toJson();
 
-        assertThat(new HttpChatClient(configured, stored, WebClient.builder(), null, Clock.systemUTC()).properties())
+        assertThat(new HttpChatClient(configured, stored, WebClient.builder(), null, TestTime.CLOCK).properties())
                 .isEqualTo(configured);
     }
 

@@ -28,6 +28,7 @@ import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.support.ConfidentialScript;
+import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
@@ -47,11 +48,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** An office has configured Qwen's speech recognition. */
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(ConsoleCapture.class)
 class SpeechRecognitionIT {
 
     private static final FakeSpeechService SERVICE = new FakeSpeechService();
@@ -154,13 +153,13 @@ class SpeechRecognitionIT {
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("failures")
-    void aFailureGivesTheNumbersAndCallsStaff(ResponseDefinitionBuilder answer, CapturedOutput log) {
+    void aFailureGivesTheNumbersAndCallsStaff(ResponseDefinitionBuilder answer, ConsoleCapture.Output log) {
         SERVICE.answers(answer);
 
         assertThat(speaks(auntLi)).contains(NUMBERS);
         assertThat(program.value("select with_staff_since from resident where id = " + id(auntLi)))
                 .isNotNull();
-        assertThat(log.getAll()).doesNotContain("孙女", "sk-of-the-office");
+        assertThat(log.all()).doesNotContain("孙女", "sk-of-the-office");
     }
 
     @Test
@@ -191,7 +190,7 @@ class SpeechRecognitionIT {
         assertThat(auntLi.posts(voice).body()).isEqualTo("success");
         assertThat(
                         program.value(
-                                "select count(*) from pg_stat_activity where state = 'idle in transaction' and xact_start < now() - interval '3 s'"))
+                                "select count(*) from pg_stat_activity where state = 'idle in transaction' and xact_start < current_timestamp - interval '3 s'"))
                 .isEqualTo(0L);
         var repeated = auntLi.postsSoon(voice);
         String passive = auntLi.says("1号楼1单元");

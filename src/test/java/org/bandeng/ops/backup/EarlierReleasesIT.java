@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +30,7 @@ import org.bandeng.ops.SampleStory;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.Browser;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,8 +65,7 @@ public class EarlierReleasesIT {
         @Bean
         @Primary
         Clock recordingClock(@Value("${sample.recorded}") String recorded) {
-            Clock now = Clock.system(ZoneId.of("Asia/Shanghai"));
-            return Clock.offset(now, Duration.between(now.instant(), Instant.parse(recorded)));
+            return TestTime.runningFrom(Instant.parse(recorded));
         }
     }
 
@@ -238,7 +237,8 @@ public class EarlierReleasesIT {
 
         archive.erase(Long.parseLong(signedUp.replaceAll("\\D", ""))).block();
         assertThat(stores.query(kinds)).doesNotContain("meeting-sign-up").contains("works-finding", "ballot-entry");
-        archive.expire(Instant.now().plus(Duration.ofDays(365))).block();
+        archive.expire(program.bean(Clock.class).instant().plus(Duration.ofDays(365)))
+                .block();
         assertThat(stores.query(kinds)).isEqualTo("[ballot-slip, terms-duty, terms-hash, terms-item, works-check]");
     }
 

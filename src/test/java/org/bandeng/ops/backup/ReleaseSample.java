@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -100,6 +101,7 @@ public record ReleaseSample(Path folder) {
 
     /** Puts everything into empty stores as the release left it. */
     public void loadInto(SampleStores stores) throws IOException, SQLException {
+        stores.setTime(Instant.parse(pairs(VALUES).get("recorded")));
         Path database = folder.resolve(DATABASE);
         new Restore(stores.flyway().target(Rollback.versionOf(database)).load(), stores.data())
                 .restore(database, false);

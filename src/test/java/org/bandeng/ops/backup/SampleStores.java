@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +105,15 @@ public final class SampleStores implements AutoCloseable {
             }
             statement.execute();
         }
+    }
+
+    /** Sets the clock that {@code now()} reads, because migrations decide by it what is still under way. */
+    void setTime(Instant now) throws SQLException {
+        execute("""
+                create schema if not exists test_time;
+                create or replace function test_time.now() returns timestamptz stable
+                    return pg_catalog.now() + interval '%d seconds';
+                alter role current_user set search_path = public, test_time, pg_catalog""".formatted(Duration.between(Instant.now(), now).toSeconds()));
     }
 
     private String redisUrl() {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.PackagedProgram;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.TestEnvironment;
@@ -14,14 +15,12 @@ import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.ExitCodeGenerator;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /**
  * A wrong setting is reported in one line that names it and the remedy, without a stack trace. All but one of the programs start in this
  * JVM, which takes a tenth of the time.
  */
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(ConsoleCapture.class)
 class ConfigurationErrorsIT {
 
     private static final int WRONG_CONFIGURATION = 78;
@@ -42,7 +41,7 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aPostgreSqlThatNeverAnswers(CapturedOutput output) {
+    void aPostgreSqlThatNeverAnswers(ConsoleCapture.Output output) {
         refuses(
                 output,
                 TRY_AGAIN,
@@ -50,11 +49,11 @@ class ConfigurationErrorsIT {
                 "--spring.r2dbc.url=r2dbc:postgresql://" + NOWHERE + "/bandeng",
                 "--bandeng.wait-for-stores=1s");
 
-        assertThat(output.getOut()).contains("Waiting for PostgreSQL at postgresql://" + NOWHERE);
+        assertThat(output.own()).contains("Waiting for PostgreSQL at postgresql://" + NOWHERE);
     }
 
     @Test
-    void anAddressThatIsNoPostgreSql(CapturedOutput output) {
+    void anAddressThatIsNoPostgreSql(ConsoleCapture.Output output) {
         refuses(
                 output,
                 WRONG_CONFIGURATION,
@@ -63,7 +62,7 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aWrongPasswordOfRedis(CapturedOutput output) {
+    void aWrongPasswordOfRedis(ConsoleCapture.Output output) {
         refuses(
                 output,
                 WRONG_CONFIGURATION,
@@ -73,7 +72,7 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aRedisThatNeverAnswers(CapturedOutput output) {
+    void aRedisThatNeverAnswers(ConsoleCapture.Output output) {
         refuses(
                 output,
                 TRY_AGAIN,
@@ -83,7 +82,7 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aMisspeltSetting(CapturedOutput output) {
+    void aMisspeltSetting(ConsoleCapture.Output output) {
         refuses(
                 output,
                 WRONG_CONFIGURATION,
@@ -92,7 +91,7 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aPasswordWithAMisspeltAddress(CapturedOutput output) {
+    void aPasswordWithAMisspeltAddress(ConsoleCapture.Output output) {
         refuses(
                 output,
                 WRONG_CONFIGURATION,
@@ -111,12 +110,12 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void anAccountWithoutItsSecret(CapturedOutput output) {
+    void anAccountWithoutItsSecret(ConsoleCapture.Output output) {
         refuses(output, WRONG_CONFIGURATION, "but bandeng.wechat.secret is not", "--bandeng.wechat.app-id=wx1");
     }
 
     @Test
-    void aMissingDirectoryFile(CapturedOutput output) {
+    void aMissingDirectoryFile(ConsoleCapture.Output output) {
         refuses(
                 output,
                 WRONG_CONFIGURATION,
@@ -125,7 +124,7 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aBackupWithoutADatabaseIsRefused(CapturedOutput output) {
+    void aBackupWithoutADatabaseIsRefused(ConsoleCapture.Output output) {
         refuses(
                 output,
                 WRONG_CONFIGURATION,
@@ -134,14 +133,14 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aTakenPort(CapturedOutput output) throws IOException {
+    void aTakenPort(ConsoleCapture.Output output) throws IOException {
         try (ServerSocket taken = new ServerSocket(0)) {
             refuses(output, TRY_AGAIN, "choose another port: SERVER_PORT=", "--server.port=" + taken.getLocalPort());
         }
     }
 
     @Test
-    void aFolderOfDialogsThatCannotBeCreated(CapturedOutput output) {
+    void aFolderOfDialogsThatCannotBeCreated(ConsoleCapture.Output output) {
         refuses(output, WRONG_CONFIGURATION, "set bandeng.dialogs.path", "--bandeng.dialogs.path=pom.xml/dialogs");
     }
 
@@ -171,33 +170,33 @@ class ConfigurationErrorsIT {
     }
 
     @Test
-    void aScriptErrorIsReportedWithLineAndColumn(CapturedOutput output) throws IOException {
+    void aScriptErrorIsReportedWithLineAndColumn(ConsoleCapture.Output output) throws IOException {
         Path dialogs = TestEnvironment.temporary();
         Files.writeString(
                 dialogs.resolve("repair.yaml"), "dialog: repair\ntitle: 报修\nstart: [报修]\nsteps:\n  - sya: 您好\n");
 
         startedOn(PreparedData.directory(), "--bandeng.dialogs.path=" + dialogs);
 
-        assertThat(output.getOut())
+        assertThat(output.own())
                 .contains("repair.yaml:5:5:", "did you mean \"say\"")
                 .doesNotContain("\tat ");
     }
 
     @Test
-    void aDirectoryFileErrorIsReportedWithRowAndColumn(CapturedOutput output) throws IOException {
+    void aDirectoryFileErrorIsReportedWithRowAndColumn(ConsoleCapture.Output output) throws IOException {
         Path file = TestEnvironment.temporary().resolve("places.csv");
         Files.writeString(file, "compound,building,unit,spot,aliases,office\n幸福里,,2单元,,,\n");
 
         startedOn(PreparedData.directory(), "--bandeng.community.import=" + file);
 
-        assertThat(output.getOut())
+        assertThat(output.own())
                 .contains("places.csv: row 2: column unit", "needs a building")
                 .doesNotContain("\tat ");
     }
 
-    private static void refuses(CapturedOutput output, int exitCode, String remedy, String... arguments) {
+    private static void refuses(ConsoleCapture.Output output, int exitCode, String remedy, String... arguments) {
         assertThat(exitCodeOf(startedWith(arguments))).isEqualTo(exitCode);
-        saysOnce(output.getOut(), remedy);
+        saysOnce(output.own(), remedy);
     }
 
     private static void saysOnce(String console, String remedy) {

@@ -9,32 +9,31 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bandeng.support.ConsoleCapture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
 /** The settings of earlier releases go on working. */
-@ExtendWith(OutputCaptureExtension.class)
+@ExtendWith(ConsoleCapture.class)
 class FormerSettingsTest {
 
     private final MockEnvironment settings = new MockEnvironment().withProperty("server.port", "0");
 
     @Test
-    void anOldNameWorksWithOneWarning(CapturedOutput output) throws IOException {
+    void anOldNameWorksWithOneWarning(ConsoleCapture.Output output) throws IOException {
         settings.setProperty("bandeng.conversation.stateLife", "20d");
 
         StartupChecks.check(settings);
 
         assertThat(settings.getProperty("bandeng.conversation.state-ttl")).isEqualTo("20d");
-        assertThat(output.getOut()).containsOnlyOnce("state-life").contains("bandeng.conversation.state-ttl");
+        assertThat(output.own()).containsOnlyOnce("state-life").contains("bandeng.conversation.state-ttl");
     }
 
     @Test
-    void anOldEnvironmentVariableWorksWithOneWarning(CapturedOutput output) throws IOException {
+    void anOldEnvironmentVariableWorksWithOneWarning(ConsoleCapture.Output output) throws IOException {
         settings.getPropertySources()
                 .addLast(new SystemEnvironmentPropertySource(
                         StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
@@ -43,9 +42,7 @@ class FormerSettingsTest {
         StartupChecks.check(settings);
 
         assertThat(settings.getProperty("bandeng.llm.api-key")).isEqualTo("sk-secret");
-        assertThat(output.getOut())
-                .containsOnlyOnce("bandeng.opinion.api-key")
-                .doesNotContain("no setting", "sk-secret");
+        assertThat(output.own()).containsOnlyOnce("bandeng.opinion.api-key").doesNotContain("no setting", "sk-secret");
     }
 
     @Test

@@ -250,7 +250,7 @@ class ErasureIT {
                 said as (insert into topic_entry (topic_id, kind, resident_id, content, at) select id, 'for', ME, '我家老人', now() from t),
                 shown as (insert into topic_entry (topic_id, kind, content, media_id, at) select t.id, 'minutes', '', m.id, now() from t, media m where resident_id = ME),
                 signed as (insert into activity_sign_up (activity_id, resident_id, name, at) select id, ME, '李女士', now() from a),
-                shift as (insert into activity_shift (activity_id, day, resident_id, name, status) select id, current_date, ME, '李女士', 'planned' from a),
+                shift as (insert into activity_shift (activity_id, day, resident_id, name, status) select id, now()::date, ME, '李女士', 'planned' from a),
                 offered as (insert into volunteer values (ME, '李女士', '修家电', true)),
                 helped as (insert into volunteer_assignment (resident_id, title, status, at) values (ME, '指导', 'advised', now()))
                 select id from p""".replace("ME", String.valueOf(resident)));

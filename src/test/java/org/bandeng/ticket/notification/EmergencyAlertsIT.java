@@ -18,18 +18,17 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCorrections;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.wechat.ApiCircuitBreaker;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A fire in 11号楼 goes to its own fitter 周师傅, then to 赵师傅, then to the community's office. */
 class EmergencyAlertsIT extends TownStories {
 
-    private static final TestResident FITTER_ZHOU = fitterZhou();
     private static final String FIRE = "11号楼1单元着火了";
     private static final int BUSY = -1;
     private static final int ADDRESS_NOT_ALLOWED = 40164;
     private static final int UNFOLLOWED = 43004;
 
+    private final TestResident fitterZhou = fitterZhou();
     private final TestResident resident = TestResident.of(program);
 
     private static TestResident fitterZhou() {
@@ -40,20 +39,13 @@ class EmergencyAlertsIT extends TownStories {
         return linked("周师傅");
     }
 
-    @BeforeEach
-    void zhouStartsWithAFullQuota() {
-        program.rows(
-                "update delivery set status = 'failed' where status <> 'sent' and resident_id = " + idOf(FITTER_ZHOU));
-        FITTER_ZHOU.says("取消");
-    }
-
     @Test
     void anOldRepairIsWatchedOnceItIsAnAlarm() {
         TicketNumber number = resident.reports("11号楼1单元电梯按钮不亮");
         wangFang.does(TicketAction.ACCEPT, number, "");
         aMomentPasses();
         clock.goOn(Duration.ofHours(4));
-        weChatRefuses(FITTER_ZHOU, UNFOLLOWED);
+        weChatRefuses(fitterZhou, UNFOLLOWED);
 
         program.bean(PriorityService.class).raiseAlarm(number, "里面有人").block();
 
@@ -63,7 +55,7 @@ class EmergencyAlertsIT extends TownStories {
 
     @Test
     void aRefusedAlertGoesToTheNextPersonAtOnce() {
-        weChatRefuses(FITTER_ZHOU, UNFOLLOWED);
+        weChatRefuses(fitterZhou, UNFOLLOWED);
 
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
 
@@ -78,18 +70,18 @@ class EmergencyAlertsIT extends TownStories {
 
         assertThat(resident.says("11号楼2单元601着火了")).contains("编号 " + number).doesNotContain("没有能直接叫到的人");
         assertThat(ticket(number).placeText()).endsWith("601");
-        hears(FITTER_ZHOU, "601");
+        hears(fitterZhou, "601");
     }
 
     @Test
     void aCorrectedPlaceCountsAsAnAlert() {
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
-        hears(FITTER_ZHOU, "编号 " + number);
+        hears(fitterZhou, "编号 " + number);
 
         program.bean(TicketCorrections.class)
                 .locate(number, ticket(number).place(), ticket(number).placeText() + "601")
                 .block();
-        hears(FITTER_ZHOU, "地点改了：编号 " + number);
+        hears(fitterZhou, "地点改了：编号 " + number);
         program.bean(EmergencyAlerts.class).watch().block();
 
         assertThat(assigneeOf(number)).isEqualTo("周师傅");
@@ -98,9 +90,9 @@ class EmergencyAlertsIT extends TownStories {
 
     @Test
     void aStuckAlertGoesToTheNextPersonWithinAMinute() {
-        weChatRefuses(FITTER_ZHOU, BUSY);
+        weChatRefuses(fitterZhou, BUSY);
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
-        awaitFailedAttempt(FITTER_ZHOU, number);
+        awaitFailedAttempt(fitterZhou, number);
         assertThat(assigneeOf(number)).isEqualTo("周师傅");
 
         clock.goOn(Duration.ofSeconds(50));
@@ -111,7 +103,7 @@ class EmergencyAlertsIT extends TownStories {
 
     @Test
     void twoFailuresReachTheOfficeWithOneWarning() throws Exception {
-        weChatRefuses(FITTER_ZHOU, UNFOLLOWED);
+        weChatRefuses(fitterZhou, UNFOLLOWED);
         weChatRefuses(fitterZhao, UNFOLLOWED);
 
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
@@ -125,10 +117,10 @@ class EmergencyAlertsIT extends TownStories {
 
     @Test
     void theFirstReplyAdmitsThatSendingIsBlocked() {
-        weChatRefuses(FITTER_ZHOU, ADDRESS_NOT_ALLOWED);
+        weChatRefuses(fitterZhou, ADDRESS_NOT_ALLOWED);
         try {
             TicketNumber first = TestResident.numberIn(TestResident.of(program).says(FIRE));
-            awaitFailedAttempt(FITTER_ZHOU, first);
+            awaitFailedAttempt(fitterZhou, first);
 
             assertThat(resident.says("11号楼2单元有人晕倒了"))
                     .contains("没有能直接叫到的人", "120")
@@ -136,16 +128,16 @@ class EmergencyAlertsIT extends TownStories {
         } finally {
             weChat.works();
             program.rows("update delivery set status = 'failed' where status <> 'sent' and resident_id = "
-                    + idOf(FITTER_ZHOU));
+                    + idOf(fitterZhou));
             program.bean(ApiCircuitBreaker.class).reset().block();
         }
     }
 
     @Test
     void aReplySaysWhetherAnybodyWasReached() {
-        weChatRefuses(FITTER_ZHOU, BUSY);
+        weChatRefuses(fitterZhou, BUSY);
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
-        awaitFailedAttempt(FITTER_ZHOU, number);
+        awaitFailedAttempt(fitterZhou, number);
 
         assertThat(resident.says("怎么还没来人")).contains("还没有叫到人", "119").doesNotContain("催了");
 
@@ -156,7 +148,7 @@ class EmergencyAlertsIT extends TownStories {
     @Test
     void theResidentHearsThatNobodyHasAccepted() {
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
-        hears(FITTER_ZHOU, "编号 " + number);
+        hears(fitterZhou, "编号 " + number);
 
         clock.goOn(Duration.ofMinutes(16));
 
@@ -167,7 +159,7 @@ class EmergencyAlertsIT extends TownStories {
 
     @Test
     void anUnsentWarningIsDroppedOnceSomebodyAccepts() {
-        weChatRefuses(FITTER_ZHOU, UNFOLLOWED);
+        weChatRefuses(fitterZhou, UNFOLLOWED);
         weChatRefuses(resident, BUSY);
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
         awaitFailedAttempt(resident, number);

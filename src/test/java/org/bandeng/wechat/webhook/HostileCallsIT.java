@@ -15,6 +15,7 @@ import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -133,7 +134,7 @@ class HostileCallsIT {
     }
 
     private static String signedQuery() {
-        String timestamp = String.valueOf(Instant.now().getEpochSecond());
+        String timestamp = String.valueOf(TestTime.now().getEpochSecond());
         String nonce = String.valueOf(TestResident.nextMsgId());
         return "signature=%s&timestamp=%s&nonce=%s"
                 .formatted(MessageSignature.of(TestResident.TOKEN, timestamp, nonce), timestamp, nonce);

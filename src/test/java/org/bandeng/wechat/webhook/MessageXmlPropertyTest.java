@@ -3,7 +3,6 @@ package org.bandeng.wechat.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import java.time.Clock;
 import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -12,6 +11,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
+import org.bandeng.support.TestTime;
 import org.bandeng.support.Texts;
 
 @PropertyDefaults(tries = 1_000)
@@ -19,7 +19,7 @@ class MessageXmlPropertyTest {
 
     private static final String SENDER = "<FromUserName>oResident</FromUserName>";
 
-    private final WeChatMessageParser parser = new WeChatMessageParser(Clock.systemUTC());
+    private final WeChatMessageParser parser = new WeChatMessageParser(TestTime.CLOCK);
 
     @Property(seed = "1")
     void writtenTextIsReadBackAndAddsNoElement(@ForAll("markup") String text) {

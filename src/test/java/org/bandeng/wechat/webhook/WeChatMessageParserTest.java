@@ -3,12 +3,12 @@ package org.bandeng.wechat.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.inbound.InboundMessage.Content;
 import org.bandeng.notification.MessagingWindow;
+import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class WeChatMessageParserTest {
 
-    private final WeChatMessageParser parser = new WeChatMessageParser(Clock.systemUTC());
+    private final WeChatMessageParser parser = new WeChatMessageParser(TestTime.CLOCK);
 
     @Test
     void aTextMessageKeepsItsContent() {

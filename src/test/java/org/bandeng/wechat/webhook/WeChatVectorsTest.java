@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.community.OpenId;
+import org.bandeng.support.TestTime;
 import org.bandeng.wechat.ErrorCategory;
 import org.bandeng.wechat.ServiceMessage;
 import org.junit.jupiter.api.DynamicTest;
@@ -127,7 +127,7 @@ class WeChatVectorsTest {
     /** Every sample is parsed as a known type and has the expected deduplication key. */
     @TestFactory
     Stream<DynamicTest> inboundKindsAndKeys() {
-        WeChatMessageParser parser = new WeChatMessageParser(Clock.systemUTC());
+        WeChatMessageParser parser = new WeChatMessageParser(TestTime.CLOCK);
         return read("inbound.json")
                 .required("samples")
                 .valueStream()

@@ -25,6 +25,7 @@ import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.support.TestTime;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.wechat.AccountEventRepository;
 import org.bandeng.wechat.WeChatProperties;
@@ -57,7 +58,7 @@ class WebhookIT {
     @Test
     void theUrlIsVerifiedByEchoingItsText() throws Exception {
         HttpResponse<String> answer =
-                get(signed(TestResident.TOKEN, Instant.now()), Map.of("echostr", "5833258582299191661"));
+                get(signed(TestResident.TOKEN, TestTime.now()), Map.of("echostr", "5833258582299191661"));
 
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(answer.body()).isEqualTo("5833258582299191661");
@@ -65,7 +66,7 @@ class WebhookIT {
 
     @Test
     void urlVerificationFailsWithAWrongToken() throws Exception {
-        HttpResponse<String> answer = get(signed("another-token", Instant.now()), Map.of("echostr", "<script>"));
+        HttpResponse<String> answer = get(signed("another-token", TestTime.now()), Map.of("echostr", "<script>"));
 
         assertThat(answer.statusCode()).isEqualTo(403);
         assertThat(answer.body()).isEmpty();
@@ -75,7 +76,7 @@ class WebhookIT {
     void previousCredentialsWorkDuringRotation() throws Exception {
         MessageCrypto former = new MessageCrypto(TestEnvironment.PREVIOUS_AES_KEY, TestEnvironment.APP_ID);
         String encrypt = former.encrypt(auntLi.text("你好", TestResident.nextMsgId()));
-        Map<String, String> query = signed(TestEnvironment.PREVIOUS_TOKEN, Instant.now());
+        Map<String, String> query = signed(TestEnvironment.PREVIOUS_TOKEN, TestTime.now());
         query.put("encrypt_type", "aes");
         query.put("openid", auntLi.openId());
         query.put(
@@ -101,8 +102,8 @@ class WebhookIT {
     void aDeferredMessageLeftByACrashIsProcessed() {
         String body = auntLi.text("东门口我的车位被占了", TestResident.nextMsgId());
         program.bean(DatabaseClient.class)
-                .sql(
-                        "insert into deferred_message (dedup_key, body, call, received_at) values (:key, :body, '1', now() - interval '1 hour')")
+                .sql("insert into deferred_message (dedup_key, body, call, received_at) values (:key, :body, '1', :at)")
+                .bind("at", TestTime.now().minus(Duration.ofHours(1)))
                 .bind("key", "msg|left|" + auntLi.openId())
                 .bind("body", body)
                 .then()
@@ -146,7 +147,7 @@ class WebhookIT {
 
     @Test
     void aCallWithAWrongSignatureIsRefused() throws Exception {
-        isRefused(post(signed("another-token", Instant.now()), auntLi.text("灯坏了", TestResident.nextMsgId())), 403);
+        isRefused(post(signed("another-token", TestTime.now()), auntLi.text("灯坏了", TestResident.nextMsgId())), 403);
     }
 
     @ParameterizedTest
@@ -154,7 +155,7 @@ class WebhookIT {
     void aTimestampFarOffIsRefused(long secondsOff) throws Exception {
         isRefused(
                 post(
-                        signed(TestResident.TOKEN, Instant.now().plusSeconds(secondsOff)),
+                        signed(TestResident.TOKEN, TestTime.now().plusSeconds(secondsOff)),
                         auntLi.text("灯坏了", TestResident.nextMsgId())),
                 403);
     }
@@ -162,7 +163,7 @@ class WebhookIT {
     @Test
     void aTimestampALittleOffIsTaken() throws Exception {
         HttpResponse<String> answer = post(
-                signed(TestResident.TOKEN, Instant.now().minusSeconds(540)),
+                signed(TestResident.TOKEN, TestTime.now().minusSeconds(540)),
                 auntLi.text("你好", TestResident.nextMsgId()));
 
         assertThat(TestResident.textOf(answer.body())).contains("您好");
@@ -174,7 +175,7 @@ class WebhookIT {
         String head =
                 "POST /wechat?%s HTTP/1.1\r\nHost: localhost\r\nContent-Type: text/xml\r\nContent-Length: %d\r\n\r\n"
                         .formatted(
-                                uri(signed(TestResident.TOKEN, Instant.now())).getRawQuery(),
+                                uri(signed(TestResident.TOKEN, TestTime.now())).getRawQuery(),
                                 program.bean(WeChatProperties.class).maxBody().toBytes() + 1);
         try (Socket socket = new Socket("localhost", program.port())) {
             socket.setSoTimeout(10_000);
@@ -274,7 +275,8 @@ class WebhookIT {
     void anUnreadableBodyWithoutASenderIsStored() throws Exception {
         String body = "<xml>nobody %d".formatted(TestResident.nextMsgId());
 
-        assertThat(post(signed(TestResident.TOKEN, Instant.now()), body).body()).isEqualTo("success");
+        assertThat(post(signed(TestResident.TOKEN, TestTime.now()), body).body())
+                .isEqualTo("success");
         assertThat(program.value(
                         "select count(*) from unreadable where message_id is null and raw = '%s'".formatted(body)))
                 .isEqualTo(1L);
@@ -298,7 +300,7 @@ class WebhookIT {
                 "/wechat/" + sample.path("file").asString(""))) {
             body = new String(file.readAllBytes(), StandardCharsets.UTF_8);
         }
-        Map<String, String> query = signed(TestResident.TOKEN, Instant.now());
+        Map<String, String> query = signed(TestResident.TOKEN, TestTime.now());
         query.put("openid", sample.path("expect").path("fromUser").asString(""));
 
         long start = System.nanoTime();
@@ -339,7 +341,7 @@ class WebhookIT {
     }
 
     private Map<String, String> sealed(String encrypt) {
-        Map<String, String> query = signed(TestResident.TOKEN, Instant.now());
+        Map<String, String> query = signed(TestResident.TOKEN, TestTime.now());
         query.put("encrypt_type", "aes");
         query.put("openid", auntLi.openId());
         query.put(

@@ -13,6 +13,7 @@ import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.support.TestTime;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.staff.ManualActions;
@@ -81,7 +82,7 @@ class MentionsIT {
                 "version", ticket.get("version").toString(),
                 "outcome", "fixed",
                 "waiting", "parts",
-                "until", LocalDate.now().plusDays(2).toString(),
+                "until", LocalDate.now(TestTime.CLOCK).plusDays(2).toString(),
                 "category", "sanitation",
                 "command", "note",
                 "shown", number + ":" + ticket.get("version"),

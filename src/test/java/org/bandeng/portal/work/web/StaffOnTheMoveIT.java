@@ -22,6 +22,7 @@ import org.bandeng.portal.FormerWorkLinks;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestResident;
+import org.bandeng.support.TestTime;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Assignment;
 import org.bandeng.ticket.Resolution;
@@ -163,8 +164,8 @@ class StaffOnTheMoveIT extends PhoneStories {
         String link = FormerWorkLinks.to(program, zhao, number);
         assertThat(open(link).text()).contains("灯坏了");
         // Such a link knows its time only to the second.
-        Instant later = Instant.now().plusSeconds(1);
-        await().until(() -> Instant.now().isAfter(later));
+        Instant later = TestTime.now().plusSeconds(1);
+        await().until(() -> TestTime.now().isAfter(later));
 
         assign(assign(number, colleague(StaffMember.Role.STEWARD)), zhao);
 

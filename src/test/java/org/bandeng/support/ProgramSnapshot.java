@@ -1,0 +1,80 @@
+package org.bandeng.support;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.bandeng.community.AreaRoleRepository;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.dialog.yaml.DialogFolder;
+import org.bandeng.ticket.routing.WorkloadListener;
+import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
+
+/** A state to which a running program can return: its tables, scripts and memory, and its time if tests move that. */
+public final class ProgramSnapshot {
+
+    private final TestProgram program;
+    private final DatabaseSnapshot database;
+    private final MemorySnapshot memory;
+    private final Map<Path, String> dialogs;
+    private final Instant time;
+
+    public ProgramSnapshot(TestProgram program) {
+        this.program = program;
+        this.database = new DatabaseSnapshot(program);
+        this.memory = new MemorySnapshot(program);
+        this.dialogs = readDialogs();
+        this.time = program.bean(Clock.class).instant();
+    }
+
+    /** Takes back what tests have done since. Only logins stay. */
+    public void restore() {
+        database.restore();
+        if (program.bean(Clock.class) instanceof MutableClock clock) {
+            clock.rewindTo(time);
+        }
+        ReactiveStringRedisTemplate redis = program.bean(ReactiveStringRedisTemplate.class);
+        redis.delete(redis.keys("*").filter(key -> !key.contains("session"))).block();
+        restoreDialogs();
+        memory.restore();
+        reloadDirectory(program);
+    }
+
+    static void reloadDirectory(TestProgram program) {
+        program.bean(PlaceRepository.class).invalidateCache();
+        program.bean(AreaRoleRepository.class).invalidateCache();
+        program.bean(WorkloadListener.class).reload().block();
+    }
+
+    private Map<Path, String> readDialogs() {
+        try {
+            Map<Path, String> texts = new HashMap<>();
+            for (Path file : DialogFolder.files(Path.of(program.property("bandeng.dialogs.path")))) {
+                texts.put(file, Files.readString(file));
+            }
+            return texts;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void restoreDialogs() {
+        try {
+            Map<Path, String> present = readDialogs();
+            for (Map.Entry<Path, String> file : dialogs.entrySet()) {
+                if (!file.getValue().equals(present.remove(file.getKey()))) {
+                    Files.writeString(file.getKey(), file.getValue());
+                }
+            }
+            for (Path added : present.keySet()) {
+                Files.delete(added);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package org.bandeng.support;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bandeng.dialog.yaml.DialogFolder;
+
+/** An official account at a fake WeChat, with its scripts and the two instances that start when a test first needs them. */
+final class TestAccount {
+
+    final FakeWeChat weChat = new FakeWeChat();
+    final Path dialogs = copyDialogs();
+
+    private TestProgram first;
+    private ProgramSnapshot firstAtStart;
+    private TestProgram second;
+    private MemorySnapshot secondAtStart;
+    private boolean used;
+
+    TestProgram first() {
+        if (first == null) {
+            first = TestProgram.start(
+                    PreparedData.directory(),
+                    TestEnvironment.arguments(
+                            "--bandeng.wechat.compatible=true",
+                            "--bandeng.open311.api-keys=" + TestEnvironment.OPEN311_KEY));
+            firstAtStart = new ProgramSnapshot(first);
+        }
+        used = true;
+        first.resumeJobs();
+        return first;
+    }
+
+    TestProgram second() {
+        Path data = Path.of(first().property("bandeng.data-dir"));
+        if (second == null) {
+            List<String> all = new ArrayList<>(List.of(first.storesAsArguments()));
+            // It outlives its test. If it polled, it would send some later test's message with outdated settings.
+            all.add("--bandeng.job-interval=1h");
+            // Uses WeChat's real reply deadline. The second connection stores a deferred message while its turn still
+            // waits for the database.
+            all.add("--bandeng.wechat.reply-within=4500ms");
+            all.add("--spring.r2dbc.pool.max-size=2");
+            all.add("--bandeng.wechat.compatible=true");
+            all.add("--bandeng.admin.require-second-factor=true");
+            second = TestProgram.start(data, TestEnvironment.arguments(all.toArray(String[]::new)));
+            secondAtStart = new MemorySnapshot(second);
+        }
+        return second;
+    }
+
+    void reset() {
+        weChat.works();
+        if (used) {
+            used = false;
+            firstAtStart.restore();
+            if (second != null) {
+                secondAtStart.restore();
+                ProgramSnapshot.reloadDirectory(second);
+            }
+            Stream.of(first, second).filter(program -> program != null).forEach(TestProgram::pauseJobs);
+        }
+    }
+
+    /** Copies the shipped scripts and inserts the template IDs of the test account. */
+    private static Path copyDialogs() {
+        Path folder = TestEnvironment.temporary();
+        try {
+            for (Path file : DialogFolder.files(Path.of("dialogs"))) {
+                String text = Files.readString(file);
+                Files.writeString(
+                        folder.resolve(file.getFileName()),
+                        // Disables topic suggestions, because many tests send similar reports.
+                        text.replace("template: sandbox-", "template: TEMPLATE_")
+                                .replace("tickets: 3,", "tickets: 0,"));
+            }
+            return folder;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -33,7 +33,7 @@ class ConfigurationErrorsIT {
         PackagedProgram program = PackagedProgram.launch(
                 TestEnvironment.temporary(),
                 "--spring.r2dbc.url=" + TestEnvironment.program().property("spring.r2dbc.url"),
-                "--spring.r2dbc.username=postgres",
+                "--spring.r2dbc.username=bandeng",
                 "--spring.r2dbc.password=wrong");
 
         assertThat(program.ended()).as(program.console()).isEqualTo(WRONG_CONFIGURATION);

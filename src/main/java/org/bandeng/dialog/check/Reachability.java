@@ -1,14 +1,13 @@
 package org.bandeng.dialog.check;
 
 import java.util.BitSet;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.bandeng.dialog.Expression;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Step;
+import org.bandeng.dialog.Variable;
 import org.bandeng.yaml.Problem;
 
 /**
@@ -26,8 +25,8 @@ final class Reachability {
     /** Steps that need no report, because an earlier one covers them or because they may be reachable. */
     private final BitSet settled = new BitSet();
 
-    /** Slots that can have values which the explorer has not seen. */
-    private final Set<String> unpredictable = new HashSet<>();
+    /** Whether answers and results can have values that the explorer has not seen. */
+    private boolean unseenValues;
 
     /**
      * @param ran the steps that the explorer ran, as {@code dialog:index}
@@ -45,7 +44,7 @@ final class Reachability {
             if (!hasRun(at)) {
                 reportUnreached(at, found);
             } else if (step instanceof Step.Set set && isUnpredictable(set.to())) {
-                unpredictable.add(set.slot());
+                unseenValues = true;
             } else if (step instanceof Step.Branch branch && isUnpredictable(branch.condition())) {
                 assumeReachable(at + 1);
                 assumeReachable(branch.otherwise());
@@ -56,7 +55,14 @@ final class Reachability {
     }
 
     private boolean isUnpredictable(Expression expression) {
-        return FUNCTION.matcher(expression.source()).find() || !Collections.disjoint(expression.names(), unpredictable);
+        return FUNCTION.matcher(expression.source()).find()
+                || (unseenValues && !expression.names().stream().allMatch(Reachability::isAlwaysKnown));
+    }
+
+    private static boolean isAlwaysKnown(String name) {
+        return Variable.of(name)
+                .filter(variable -> variable.from().equals("always"))
+                .isPresent();
     }
 
     private void assumeReachable(int at) {
@@ -65,11 +71,10 @@ final class Reachability {
         }
         settled.set(at);
         Step step = script.steps().get(at);
-        if (step instanceof Step.Set set) {
-            unpredictable.add(set.slot());
-        } else if (step instanceof Step.Ask ask) {
-            unpredictable.add(ask.question().slot());
-        }
+        unseenValues |= !(step instanceof Step.Say
+                || step instanceof Step.Jump
+                || step instanceof Step.Branch
+                || step instanceof Step.End);
         DataFlowChecker.next(step, at).forEach(this::assumeReachable);
     }
 

@@ -89,7 +89,8 @@ on('click', '[data-action]', async button => {
   // What the author has put into a form belongs to the draft. If the form is refused, its message stays on the page.
   const filled = one('details[open] [data-edit][data-filled]');
   if (await (editing ?? (!filled || filled.reportValidity() && edit(filled)))) {
-    await withEditorLocked(() => post(button.dataset.action, one('#status')));
+    const send = () => post(button.dataset.action, one('#status'));
+    await (button.id === 'publish' ? withEditorLocked(send) : send());
     one('#status').scrollIntoView({ block: 'nearest' });
   }
   button.disabled = false;

@@ -49,7 +49,8 @@ class KillIT {
         killed.address();
         List<CompletableFuture<Void>> busy = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            busy.add(CompletableFuture.runAsync(() -> reportUntilItIsKilled(killed.address())));
+            busy.add(CompletableFuture.runAsync(
+                    () -> reportUntilItIsKilled(killed.address()), task -> new Thread(task).start()));
         }
         await("reports, and the first news of an escalation")
                 .atMost(Duration.ofSeconds(60))

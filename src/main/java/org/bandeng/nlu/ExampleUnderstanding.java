@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.bandeng.chinese.Excerpt;
@@ -51,6 +52,9 @@ public final class ExampleUnderstanding implements Understanding {
 
     /** Keeps the latest models from being garbage collected, for the next message to the same draft. */
     private static final AtomicReference<@Nullable Models> LATEST = new AtomicReference<>();
+
+    /** On two cores the common pool has one thread, and that may be waiting for the training that waits for this task. */
+    private static final Executor OWN_THREAD = task -> new Thread(task, "model-loader").start();
 
     private record Models(
             CharacterModel characters, Categorizer categorizer, TextVectorizer vectorizer, FaqMatcher answers) {}
@@ -150,7 +154,7 @@ public final class ExampleUnderstanding implements Understanding {
 
     private Models learned(CharacterModel characters) {
         CompletableFuture<TextVectorizer> beside =
-                CompletableFuture.supplyAsync(() -> new TextVectorizer(examples.values()));
+                CompletableFuture.supplyAsync(() -> new TextVectorizer(examples.values()), OWN_THREAD);
         Categorizer categorizer = new Categorizer(examples, characters);
         TextVectorizer vectorizer = beside.join();
         return new Models(
@@ -246,7 +250,8 @@ public final class ExampleUnderstanding implements Understanding {
     @Override
     public void prepare(Path trained) {
         // Load in parallel, because start-up waits for this.
-        CompletableFuture<Void> beside = CompletableFuture.runAsync(ExampleUnderstanding::loadShippedModels);
+        CompletableFuture<Void> beside =
+                CompletableFuture.runAsync(ExampleUnderstanding::loadShippedModels, OWN_THREAD);
         boolean trainedForDraft = LEARNED.getIfPresent(content) != null;
         Models known = learn(() -> TrainedModels.shipped().get(examples, false, trained));
         if (trainedForDraft) {

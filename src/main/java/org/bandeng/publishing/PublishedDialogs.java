@@ -47,16 +47,19 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
         trained = dataDir.resolve("understanding").resolve("models.bin");
         folder = properties.path().toAbsolutePath().normalize();
         // Runs in parallel with the rest of the startup, which takes about as long.
-        read = CompletableFuture.runAsync(() -> {
-            taught = staffCorrections.learnedExamples().blockOptional().orElse(LearnedExamples.NOTHING);
-            DialogRelease first =
-                    update.hasChangedFolder() ? DialogRelease.read(folder) : loadInitialRelease(versions, clock);
-            if (!taught.equals(LearnedExamples.NOTHING)) {
-                first = first.withLearned(taught);
-            }
-            first.understanding().prepare(trained);
-            current = first;
-        });
+        read = CompletableFuture.runAsync(
+                () -> {
+                    taught = staffCorrections.learnedExamples().blockOptional().orElse(LearnedExamples.NOTHING);
+                    DialogRelease first = update.hasChangedFolder()
+                            ? DialogRelease.read(folder)
+                            : loadInitialRelease(versions, clock);
+                    if (!taught.equals(LearnedExamples.NOTHING)) {
+                        first = first.withLearned(taught);
+                    }
+                    first.understanding().prepare(trained);
+                    current = first;
+                },
+                task -> new Thread(task, "dialogs-loader").start());
     }
 
     /**

@@ -209,8 +209,8 @@ class ApiIT {
                 .as("a refusal leaves the key unused")
                 .isEqualTo(422);
 
-        List<CompletableFuture<ApiClient.Answer>> calls = Stream.generate(() ->
-                        CompletableFuture.supplyAsync(() -> hotline.post("/tickets", body, "Idempotency-Key", "k")))
+        List<CompletableFuture<ApiClient.Answer>> calls = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> hotline.post("/tickets", body, "Idempotency-Key", "k"), task -> new Thread(task).start()))
                 .limit(4)
                 .toList();
 

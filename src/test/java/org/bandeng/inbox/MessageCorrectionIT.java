@@ -92,7 +92,7 @@ class MessageCorrectionIT {
         FutureTask<HttpResponse<String>> twin =
                 new FutureTask<>(() -> clerk.submit(menu, path(message), Map.of("command", "Urge::" + lamp)));
 
-        CompletableFuture<Void> running = CompletableFuture.runAsync(twin);
+        CompletableFuture<Void> running = CompletableFuture.runAsync(twin, task -> new Thread(task).start());
         assertThat(submit(menu, message, "Urge::" + lamp)).doesNotContain("problem");
         running.join();
 

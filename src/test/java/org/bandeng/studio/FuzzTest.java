@@ -49,7 +49,6 @@ class FuzzTest {
     @Test
     void nothingThatResidentsSayBreaksAConversation() {
         List<String> broken = LongStream.range(0, TURNS / TURNS_OF_ONE)
-                .parallel()
                 .boxed()
                 .flatMap(seed -> resident(seed).stream())
                 .limit(5)

@@ -58,14 +58,14 @@ final class UnprivilegedUser {
 
     private static boolean works(List<String> prefix) {
         try {
-            return new ProcessBuilder(Stream.concat(prefix.stream(), Stream.of("true"))
-                                    .toList())
-                            .redirectError(ProcessBuilder.Redirect.DISCARD)
-                            .start()
-                            .onExit()
-                            .join()
-                            .exitValue()
-                    == 0;
+            Process trial = new ProcessBuilder(
+                            Stream.concat(prefix.stream(), Stream.of("true")).toList())
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            return trial.waitFor() == 0;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CannotStartException("The start was interrupted.", "Start again.", e);
         } catch (IOException notInstalled) {
             return false;
         }

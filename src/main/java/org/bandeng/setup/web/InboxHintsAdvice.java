@@ -21,6 +21,7 @@ class InboxHintsAdvice {
     private final AccountChannels account;
     private final Settings settings;
 
+    /** Any page may say what is different in a sandbox. */
     @ModelAttribute("sandbox")
     boolean sandbox() {
         return settings.isSandbox();

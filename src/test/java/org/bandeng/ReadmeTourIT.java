@@ -75,6 +75,8 @@ class ReadmeTourIT {
         phone.awaitWords("#chat", "幸福里5号楼2单元");
         assertThat(phone.text("body")).doesNotContain("place =", "%");
         phone.photograph("tour-simulator-phone");
+        phone.resize(Browser.DESKTOP).photograph("tour-simulator-desktop");
+        phone.resize(Browser.PHONE);
         return number;
     }
 
@@ -89,9 +91,9 @@ class ReadmeTourIT {
         phone.awaitWords("#chat", "已接单");
         desk.awaitWords(".panel-title", "已接单");
         desk.photograph("tour-inbox");
-        desk.press(told("办结") + "…");
+        desk.press(told("办结…"));
         desk.type("#resolve-note", told("换了灯泡"));
-        desk.press("办结");
+        desk.press(told("办结"));
         phone.awaitWords("#chat", "已办结：换了灯泡");
         phone.press(told("非常满意"));
         desk.awaitWords("#panel", "5 分");
@@ -138,7 +140,7 @@ class ReadmeTourIT {
         desk.photograph("tour-topic");
         desk.press(told("发起议题"));
         phone.press("同意");
-        phone.awaitWords("#chat", "投好了");
+        phone.awaitWords("#chat", "您选的是：同意");
     }
 
     private String told(String words) {

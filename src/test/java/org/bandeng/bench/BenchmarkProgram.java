@@ -2,8 +2,10 @@ package org.bandeng.bench;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestTime;
 
 /** The program with the settings of an office, beside a platform that takes everything and costs little. */
 final class BenchmarkProgram {
@@ -13,6 +15,7 @@ final class BenchmarkProgram {
     static TestProgram start(String name) throws IOException {
         return TestProgram.start(
                 Files.createTempDirectory(name),
+                List.of(TestTime.Real.class),
                 TestEnvironment.arguments(
                         "--bandeng.wechat.api-base-url=" + new WeChatStub().address(),
                         "--bandeng.wechat.compatible=true",

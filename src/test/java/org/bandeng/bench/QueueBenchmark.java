@@ -11,6 +11,7 @@ import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestTime;
 import org.bandeng.ticket.TicketListBenchmark;
 
 /** Asks for the queue and for an empty page in turns, and prints their medians. The arguments are the numbers of all tickets and of open ones. */
@@ -22,7 +23,10 @@ public final class QueueBenchmark {
 
     public static void main(String[] arguments) throws Exception {
         try (TestProgram program = TestProgram.start(
-                TestEnvironment.temporary(), "--bandeng.job-interval=1h", "--spring.r2dbc.pool.max-size=10")) {
+                TestEnvironment.temporary(),
+                List.of(TestTime.Real.class),
+                "--bandeng.job-interval=1h",
+                "--spring.r2dbc.pool.max-size=10")) {
             TicketListBenchmark.fill(
                     program,
                     program.bean(StaffRepository.class).all().blockFirst().id(),

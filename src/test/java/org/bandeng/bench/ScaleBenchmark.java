@@ -22,6 +22,7 @@ import org.bandeng.directory.importer.DirectoryImportService.NamedFile;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestTime;
 
 /**
  * Measures searches, statistics and exports over HTTP. The first argument is the number of tickets, which are generated once and
@@ -71,6 +72,7 @@ public final class ScaleBenchmark {
         }
         return TestProgram.start(
                 folder.resolve("data").toAbsolutePath(),
+                List.of(TestTime.Real.class),
                 "--bandeng.community.import=" + String.join(",", files),
                 "--bandeng.job-interval=24h",
                 "--spring.r2dbc.pool.max-size=16");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Some libraries come without their dependencies, which other tests may have by chance. This one uses them as they are packaged. */
-class TrimmedJarIT {
+class PackagedLibrariesIT {
 
     /** Runs with nothing but the jar's classes. */
     public static final class Uses implements Function<Path, List<String>> {

@@ -3,10 +3,12 @@ package org.bandeng.support;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import org.openqa.selenium.SessionNotCreatedException;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -24,6 +26,9 @@ final class Chromium {
     private static final Path HEADLESS_SHELL = Path.of("/usr/lib/chromium/chromium-headless-shell");
 
     private static final Deque<ChromeDriver> IDLE = new ConcurrentLinkedDeque<>();
+
+    private static volatile boolean sandboxWorks =
+            !System.getProperty("user.name").equals("root");
 
     static {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> IDLE.forEach(ChromeDriver::quit)));
@@ -64,7 +69,19 @@ final class Chromium {
         }
     }
 
+    /** Chromium's sandbox does not work for root, or where user namespaces are forbidden. The tests open only their own pages. */
     private static ChromeDriver start() {
+        if (sandboxWorks) {
+            try {
+                return start(List.of());
+            } catch (SessionNotCreatedException noSandbox) {
+                sandboxWorks = false;
+            }
+        }
+        return start(List.of("--no-sandbox", "--no-zygote"));
+    }
+
+    private static ChromeDriver start(List<String> flags) {
         ChromeOptions options = new ChromeOptions();
         options.addArguments(
                 "--headless",
@@ -81,10 +98,7 @@ final class Chromium {
                 "--force-device-scale-factor=1",
                 "--window-size=1440,900");
         options.setBinary(binary().toFile());
-        if (System.getProperty("user.name").equals("root")) {
-            // Chromium refuses to start as root with its sandbox. Without the sandbox it needs no zygote process.
-            options.addArguments("--no-sandbox", "--no-zygote");
-        }
+        options.addArguments(flags);
         options.setCapability("goog:loggingPrefs", Map.of(LogType.BROWSER, "ALL"));
         ChromeDriverService service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(SystemProgram.find("chromedriver").toFile())

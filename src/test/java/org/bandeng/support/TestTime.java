@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 /**
- * Gives each program in this JVM a clock that begins on the same Tuesday morning, whenever the tests run. A test that needs another
+ * Gives the programs in this JVM one clock, by which every test run begins on the same Tuesday morning. A test that needs another
  * time adds a primary clock of its own.
  */
 public final class TestTime implements BeanPostProcessor {
@@ -36,7 +36,7 @@ public final class TestTime implements BeanPostProcessor {
         return name.equals("clock") ? CLOCK : bean;
     }
 
-    /** For a program that shares its data with the packaged jar, whose clock cannot be set. */
+    /** For a benchmark, and for a program that shares its data with the packaged jar, whose clock cannot be set. */
     public static final class Real {
 
         @Bean

@@ -9,6 +9,7 @@ import java.util.stream.LongStream;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestTime;
 import org.bandeng.ticket.search.TicketCursor;
 import org.bandeng.ticket.search.TicketFilter;
 import org.bandeng.ticket.search.TicketQueries;
@@ -56,7 +57,7 @@ public class TicketListBenchmark {
     public void fill() throws IOException {
         // Filled once, for all lists.
         Path data = Files.createDirectories(Path.of("target", "bench", "lists-" + tickets));
-        program = TestProgram.start(data.toAbsolutePath());
+        program = TestProgram.start(data.toAbsolutePath(), List.of(TestTime.Real.class));
         lists = program.bean(TicketQueries.class);
         StaffId admin = program.bean(StaffRepository.class).all().blockFirst().id();
         if (program.rows("select 1 from ticket limit 1").isEmpty()) {

@@ -10,6 +10,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.nlu.TextVectorizer;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestTime;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketVisibility;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -51,7 +52,7 @@ public class IssueBenchmark {
 
     @Setup(Level.Trial)
     public void fill() throws IOException {
-        program = TestProgram.start(Files.createTempDirectory("issues"));
+        program = TestProgram.start(Files.createTempDirectory("issues"), List.of(TestTime.Real.class));
         finder = program.bean(DuplicateFinder.class);
         issues = program.bean(IssueRepository.class);
         database = program.bean(DatabaseClient.class);

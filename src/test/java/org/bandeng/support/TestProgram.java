@@ -18,6 +18,7 @@ import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.settings.StoredSettings;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
@@ -33,6 +34,12 @@ public final class TestProgram implements AutoCloseable {
     private TestProgram(ConfigurableApplicationContext context) {
         this.context = context;
         resumeJobs();
+        if (!context.getEnvironment().containsProperty("spring.data.redis.cluster.nodes[0]")) {
+            // While the disk is busy, Redis would wait for its own fsync for longer than the program waits for Redis.
+            bean(ReactiveStringRedisTemplate.class)
+                    .execute(redis -> redis.serverCommands().setConfig("appendfsync", "no"))
+                    .blockLast();
+        }
     }
 
     /** Starts it with its own data directory; arguments as on the command line. */

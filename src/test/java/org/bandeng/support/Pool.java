@@ -10,7 +10,10 @@ import java.util.function.Supplier;
 public final class Pool<T> {
 
     private final Deque<T> idle = new ConcurrentLinkedDeque<>();
+
+    @SuppressWarnings("ThreadLocalUsage") // Each pool is a static constant.
     private final ThreadLocal<T> lent = new ThreadLocal<>();
+
     private final Supplier<T> factory;
     private final Consumer<T> reset;
 

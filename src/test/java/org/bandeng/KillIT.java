@@ -22,15 +22,17 @@ import org.bandeng.support.TestResident;
 import org.bandeng.support.TestTime;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Kills the packaged program and checks that everything it confirmed to residents was stored. */
+@Isolated("The jar must start while the tickets become late, and then answer in time")
 class KillIT {
 
     private static final int LATE_TICKETS = 160;
 
     private final Path data = TestEnvironment.temporary();
-    private final String[] arguments =
-            TestEnvironment.arguments("--bandeng.wechat.compatible=true", "--bandeng.job-interval=300ms");
+    private final String[] arguments = TestEnvironment.arguments(
+            "--bandeng.wechat.compatible=true", "--bandeng.job-interval=300ms", "--bandeng.wechat.reply-within=14s");
     private final FakeWeChat weChat = TestEnvironment.weChat();
     private final Map<TestResident, TicketNumber> registered = new ConcurrentHashMap<>();
     private final Set<String> thanked = ConcurrentHashMap.newKeySet();

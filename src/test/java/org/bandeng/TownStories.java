@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
@@ -35,13 +36,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Base class for scenarios that span weeks. Provides a convenor, a steward, a fitter, a fake WeChat and a manual clock. */
-@ResourceLock("town")
 public abstract class TownStories {
 
     private static final int MOST_FORMS = 5;
+
+    /** With a {@code @ResourceLock}, JUnit puts the waiting classes off, and they run alone at the end. */
+    private static final Semaphore ONE_CLASS_AT_A_TIME = new Semaphore(1, true);
 
     protected static final FakeWeChat weChat = new FakeWeChat();
     protected static final MutableClock clock = MutableClock.Months.clock();
@@ -90,13 +92,15 @@ public abstract class TownStories {
     }
 
     @BeforeAll
-    static void resumeJobs() {
+    static void enterTheTown() {
+        ONE_CLASS_AT_A_TIME.acquireUninterruptibly();
         program.resumeJobs();
     }
 
     @AfterAll
-    static void pauseJobs() {
+    static void leaveTheTown() {
         program.pauseJobs();
+        ONE_CLASS_AT_A_TIME.release();
     }
 
     @BeforeEach

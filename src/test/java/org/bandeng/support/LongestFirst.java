@@ -1,6 +1,8 @@
 package org.bandeng.support;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import org.bandeng.TownStories;
 import org.junit.jupiter.api.ClassDescriptor;
@@ -21,12 +23,18 @@ public final class LongestFirst implements ClassOrderer {
 
     @Override
     public void orderClasses(ClassOrdererContext context) {
-        context.getClassDescriptors().sort(Comparator.comparingInt(LongestFirst::rank));
-    }
-
-    /** The town's stories run one after the other, so together they take longest of all. */
-    private static int rank(ClassDescriptor tests) {
-        Class<?> type = tests.getTestClass();
-        return TownStories.class.isAssignableFrom(type) ? 0 : LONGEST.contains(type.getSimpleName()) ? 1 : 2;
+        List<? extends ClassDescriptor> all = context.getClassDescriptors();
+        List<ClassDescriptor> town = new ArrayList<>(all);
+        town.removeIf(tests -> !TownStories.class.isAssignableFrom(tests.getTestClass()));
+        List<ClassDescriptor> order = new ArrayList<>(all);
+        order.removeAll(town);
+        order.sort(Comparator.comparing(
+                tests -> !LONGEST.contains(tests.getTestClass().getSimpleName())));
+        // The town's stories run one after the other, so they are spread evenly.
+        int gap = all.size() / (town.size() + 1);
+        for (int i = 0; i < town.size(); i++) {
+            order.add(Math.min(i * gap, order.size()), town.get(i));
+        }
+        all.sort(Comparator.comparingInt(order::indexOf));
     }
 }

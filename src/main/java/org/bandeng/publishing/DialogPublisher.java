@@ -184,6 +184,8 @@ public class DialogPublisher {
                         .flatMap(text -> Mono.fromCallable(() -> parseAndCheck(textsWith(file, text)))
                                 .flatMap(release -> versions.storeIfChanged(Map.of(file, text), staff, note)
                                         .thenReturn(release))
+                                // Training takes seconds, and the database's thread also serves residents.
+                                .publishOn(Schedulers.boundedElastic())
                                 .flatMap(release -> Mono.fromCallable(
                                                 () -> DialogFileStore.save(dialogs.folder(), file, text))
                                         .thenReturn(release)))
@@ -223,12 +225,14 @@ public class DialogPublisher {
             DialogRelease next = parseAndCheck(texts);
             Map<String, String> changed = new TreeMap<>(texts);
             changed.entrySet().removeIf(each -> each.getValue().equals(before.get(each.getKey())));
-            return versions.storeIfChanged(changed, null, "").then(Mono.fromRunnable(() -> {
-                dialogs.publish(next);
-                log.info(
-                        "Published: {}",
-                        changed.isEmpty() ? "files were taken away" : String.join(", ", changed.keySet()));
-            }));
+            return versions.storeIfChanged(changed, null, "")
+                    .publishOn(Schedulers.boundedElastic())
+                    .then(Mono.fromRunnable(() -> {
+                        dialogs.publish(next);
+                        log.info(
+                                "Published: {}",
+                                changed.isEmpty() ? "files were taken away" : String.join(", ", changed.keySet()));
+                    }));
         } catch (ProblemsException e) {
             dialogs.refuse(new PublishedDialogs.Rejection(e.problems(), Instant.now(clock)));
             return Mono.empty();

@@ -18,6 +18,7 @@ import org.springframework.util.unit.DataSize;
  * @param maxClockSkew the allowed difference between a call's timestamp and our clock
  * @param maxBody the body size limit, far above any real message
  * @param replyWithin after this time the call is acknowledged and the reply is pushed; WeChat gives up after 5 s
+ * @param storeWithin the further time to store such a call in the database; after that it is kept on disk
  * @param callTimeout the timeout of one API call
  * @param replyLinks whether the repairs under a receipt are links
  */
@@ -35,6 +36,7 @@ public record WeChatProperties(
         @DefaultValue("10m") Duration maxClockSkew,
         @DefaultValue("64KB") DataSize maxBody,
         @DefaultValue("4500ms") Duration replyWithin,
+        @DefaultValue("300ms") Duration storeWithin,
         @DefaultValue("8s") Duration callTimeout,
         @DefaultValue("true") boolean replyLinks) {
 

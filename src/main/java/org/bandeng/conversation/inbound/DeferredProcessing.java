@@ -8,7 +8,7 @@ import reactor.core.publisher.Mono;
  */
 public interface DeferredProcessing {
 
-    /** Stores the call in the database, where any instance finds it. WeChat gets "success" only after that. */
+    /** Stores the call in the database, where any instance finds it. WeChat gets "success" only after that, so this fails if it is slow. */
     Mono<Void> store();
 
     /** Stores the call on disk, from where it is processed as soon as the database works. */

@@ -23,9 +23,6 @@ import reactor.core.scheduler.Schedulers;
 @Slf4j
 public class InboundService {
 
-    /** Together with the reply timeout, this stays below WeChat's limit of five seconds. */
-    private static final Duration STORE_TIMEOUT = Duration.ofMillis(300);
-
     private final ConversationService conversation;
     private final UnhandledMessages unhandled;
     private final MessageMetrics metrics;
@@ -98,7 +95,6 @@ public class InboundService {
     /** An emergency may wait long behind its sender's slow turns, so the staff's group hears of it now. */
     private Mono<Reply> defer(InboundMessage message, DeferredProcessing later) {
         return later.store()
-                .timeout(STORE_TIMEOUT, Schedulers.single())
                 .then(Mono.fromSupplier(() -> outageAlarm
                         .raise(message)
                         .map(advice -> unrecorded(advice + "\n" + text("danger-kept")))

@@ -10,9 +10,11 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.inbound.DeferredProcessing;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
+import org.bandeng.wechat.WeChatProperties;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Stores webhook calls that were acknowledged early, until they have been processed. */
 @Repository
@@ -33,6 +35,7 @@ class DeferredMessages implements PersonalDataStore {
     private final Sql sql;
     private final CallSpool spool;
     private final ResidentRepository residents;
+    private final WeChatProperties properties;
     private final Clock clock;
 
     /**
@@ -50,7 +53,8 @@ class DeferredMessages implements PersonalDataStore {
             public Mono<Void> store() {
                 return sql.execute("""
                                 insert into deferred_message (dedup_key, body, call, received_at) values ($1, $2, $3, $4)
-                                on conflict (dedup_key) do nothing""", late.key, late.body, late.call, clock.instant());
+                                on conflict (dedup_key) do nothing""", late.key, late.body, late.call, clock.instant())
+                        .timeout(properties.storeWithin(), Schedulers.single());
             }
 
             @Override

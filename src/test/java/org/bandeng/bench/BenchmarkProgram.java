@@ -18,6 +18,9 @@ final class BenchmarkProgram {
                 List.of(TestTime.Real.class),
                 TestEnvironment.arguments(
                         "--bandeng.wechat.api-base-url=" + new WeChatStub().address(),
+                        TestProgram.REAL_TIMEOUTS,
+                        // A slow reply is then measured instead of being pushed.
+                        "--bandeng.wechat.reply-within=14s",
                         "--bandeng.wechat.compatible=true",
                         "--bandeng.job-interval=5s",
                         "--spring.r2dbc.pool.max-size=16"));

@@ -7,24 +7,43 @@ import java.time.Duration;
 import java.util.List;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.PreparedData;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;
 import org.bandeng.support.StoreProcess;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Redis or PostgreSQL fails at run time: residents get an accurate reply in time, and no report is lost. */
 class StoresAwayIT {
 
+    private static TestProgram program;
+
     private final FakeWeChat weChat = TestEnvironment.weChat();
-    private final TestProgram program = TestEnvironment.program();
     private final StoreProcess redis = StoreProcess.redisOf(program);
     private final StoreProcess postgreSql = StoreProcess.postgreSqlOf(program);
     private TestResident auntLi;
+
+    @BeforeAll
+    static void start() {
+        program = TestProgram.start(
+                PreparedData.directory(),
+                TestEnvironment.arguments(
+                        TestProgram.REAL_TIMEOUTS,
+                        "--bandeng.wechat.reply-within=14s",
+                        "--bandeng.wechat.compatible=true"));
+    }
+
+    @AfterAll
+    static void stop() {
+        program.close();
+    }
 
     @BeforeEach
     void auntLiIsKnown() {
@@ -74,20 +93,6 @@ class StoresAwayIT {
         assertThat(program.value("select not followed and erase_at is not null from resident where open_id = '%s'"
                         .formatted(auntLi.openId())))
                 .isEqualTo(true);
-    }
-
-    @Test
-    void withoutPostgreSqlAReportWaitsOnDisk() throws Exception {
-        // The second instance uses the production time limit.
-        auntLi = auntLi.via(TestEnvironment.secondInstance());
-        auntLi.says("你好");
-        postgreSql.hangs();
-
-        assertThat(auntLi.says("楼道灯坏了")).contains("已经存下").doesNotContain("编号");
-        assertThat(readiness()).isEqualTo(503);
-
-        postgreSql.goesOn();
-        weChat.awaitPush(auntLi.openId(), "几号楼");
     }
 
     @Test

@@ -41,9 +41,6 @@ final class TestAccount {
             List<String> all = new ArrayList<>(List.of(first.storesAsArguments()));
             // It outlives its test. If it polled, it would send some later test's message with outdated settings.
             all.add("--bandeng.job-interval=1h");
-            // Uses WeChat's real reply deadline. The second connection stores a deferred message while its turn still
-            // waits for the database.
-            all.add("--bandeng.wechat.reply-within=4500ms");
             all.add("--spring.r2dbc.pool.max-size=2");
             all.add("--bandeng.wechat.compatible=true");
             all.add("--bandeng.admin.require-second-factor=true");

@@ -57,7 +57,6 @@ public final class TestEnvironment {
                 "--bandeng.wechat.token=" + TestResident.TOKEN,
                 "--bandeng.wechat.encoding-aes-key=" + AES_KEY,
                 "--bandeng.wechat.api-base-url=" + weChat().address(),
-                "--bandeng.wechat.call-timeout=3s",
                 "--bandeng.wechat.previous-token=" + PREVIOUS_TOKEN,
                 "--bandeng.wechat.previous-encoding-aes-key=" + PREVIOUS_AES_KEY,
                 "--bandeng.public-url=" + PUBLIC_URL,

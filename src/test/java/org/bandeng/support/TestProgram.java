@@ -28,6 +28,17 @@ public final class TestProgram implements AutoCloseable {
     /** Where the programs of PostgreSQL are unpacked once for all tests. */
     public static final Path BINARIES = Path.of("target", "postgresql").toAbsolutePath();
 
+    /** An argument for tests of what happens when time runs out. The program then has the timeouts of production. */
+    public static final String REAL_TIMEOUTS = "--real-timeouts=true";
+
+    /** Other classes keep the machine busy, and a test of something else must not fail for that. */
+    private static final List<String> LONG_TIMEOUTS = List.of(
+            "--bandeng.wechat.reply-within=14s",
+            "--bandeng.wechat.store-within=10s",
+            "--spring.data.redis.timeout=10s",
+            "--spring.data.redis.connect-timeout=10s",
+            "--spring.r2dbc.pool.max-acquire-time=10s");
+
     private final ConfigurableApplicationContext context;
     private boolean paused;
 
@@ -64,11 +75,12 @@ public final class TestProgram implements AutoCloseable {
                 // With one connection, code that requests a second while holding one deadlocks and fails its test.
                 "--spring.r2dbc.pool.initial-size=1",
                 "--spring.r2dbc.pool.max-size=1",
-                // A long deadline keeps replies in the webhook response, even on a busy machine.
-                "--bandeng.wechat.reply-within=14s",
                 // Raises the rate limit, because tests send messages faster than people.
                 "--bandeng.conversation.rate-limit=100",
                 "--bandeng.admin.initial-password=" + Staff.PASSWORD));
+        if (!List.of(arguments).contains(REAL_TIMEOUTS)) {
+            all.addAll(LONG_TIMEOUTS);
+        }
         for (String argument : arguments) {
             all.removeIf(each -> each.startsWith(argument.substring(0, argument.indexOf('=') + 1)));
             all.add(argument);

@@ -50,7 +50,7 @@ class EmergencyOutageIT {
                 PreparedData.directory(),
                 TestEnvironment.arguments(
                         "--bandeng.wechat.compatible=true",
-                        "--bandeng.wechat.reply-within=4500ms",
+                        TestProgram.REAL_TIMEOUTS,
                         "--spring.r2dbc.pool.max-size=8",
                         "--bandeng.robot.url=" + WECHAT.address() + "/robot/outage?key=K"));
         program.bean(DirectoryImportService.class)
@@ -131,6 +131,23 @@ class EmergencyOutageIT {
             stores.forEach(StoreProcess::goesOn);
         }
         await().atMost(RECOVERY).until(() -> spool().isEmpty());
+    }
+
+    @Test
+    void withoutPostgreSqlAnOrdinaryReportWaitsOnDisk() throws Exception {
+        TestResident resident = TestResident.of(program);
+        resident.says("你好");
+        StoreProcess postgreSql = StoreProcess.postgreSqlOf(program);
+        postgreSql.hangs();
+        try {
+            assertThat(resident.says("楼道灯坏了")).contains("已经存下").doesNotContain("编号");
+            assertThat(new Clerk(program).get("/actuator/health/readiness").statusCode())
+                    .isEqualTo(503);
+        } finally {
+            postgreSql.goesOn();
+        }
+
+        WECHAT.awaitPush(resident.openId(), "几号楼");
     }
 
     @Test

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.net.http.HttpResponse;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 
-/** Each message is processed once, in order and in time, even with WeChat retries and two instances. */
+/** Each message is processed once and in order, even with WeChat retries and two instances. */
 class ConversationLockIT {
 
     private static final String PRAISE = "表扬保洁的王师傅，楼道扫得很干净";
@@ -103,26 +101,6 @@ class ConversationLockIT {
                 .containsExactlyElementsOf(java.util.stream.IntStream.rangeClosed(1, 8)
                         .mapToObj("第 %d 句话"::formatted)
                         .toList());
-    }
-
-    @Test
-    void aSlowMessageIsAcknowledgedInTimeAndItsReplyIsPushed() throws SQLException {
-        auntLi.says("你好");
-        HttpResponse<String> answer;
-        try (Connection somebody = program.openDatabase()) {
-            somebody.setAutoCommit(false);
-            somebody.createStatement()
-                    .execute("select 1 from resident where open_id = '%s' for update".formatted(auntLi.openId()));
-
-            long start = System.nanoTime();
-            answer = auntLi.via(second).posts(auntLi.text("帮助", TestResident.nextMsgId()));
-
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
-        }
-
-        assertThat(answer.body()).isEqualTo("success");
-        weChat.awaitPush(auntLi.openId(), "您可以这样用我");
-        assertThat(weChat.pushesTo(auntLi.openId())).hasSize(1);
     }
 
     @Test

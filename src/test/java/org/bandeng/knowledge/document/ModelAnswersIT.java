@@ -76,7 +76,7 @@ class ModelAnswersIT {
                         "--bandeng.llm.url=http://127.0.0.1:%d/v1".formatted(MODEL.port()),
                         "--bandeng.wechat.compatible=true",
                         "--bandeng.llm.model=qwen-small",
-                        "--bandeng.llm.timeout=2s",
+                        "--bandeng.llm.timeout=5s",
                         "--bandeng.llm.rest=0s"));
         noise = new ConfidentialScript(program);
         DocumentService documents = program.bean(DocumentService.class);

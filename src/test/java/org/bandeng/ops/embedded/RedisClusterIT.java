@@ -52,6 +52,7 @@ class RedisClusterIT {
         formCluster(healthy, frozen, replica);
         try (TestProgram program = TestProgram.start(
                 PreparedData.directory(),
+                TestProgram.REAL_TIMEOUTS,
                 "--spring.data.redis.cluster.nodes[0]=127.0.0.1:" + healthy.port,
                 "--spring.data.redis.cluster.nodes[1]=127.0.0.1:" + frozen.port)) {
             assertThat(program.bean(EmbeddedStoreInfo.class).portByName()).containsOnlyKeys("PostgreSQL");

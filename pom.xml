@@ -22,9 +22,9 @@
   </licenses>
 
   <properties>
-    <!-- A full collection would outlast the programs' timeouts, hence G1. With large regions, few arrays start a marking cycle.
+    <!-- A full collection stops every program for seconds. The heap is large enough to need none, and nothing may ask for one.
          Only Linux knows the option for huge pages. The tests that start the jar still verify its bytecode. -->
-    <test.jvm>-Dfile.encoding=UTF-8 -XX:+UseG1GC -XX:+ExplicitGCInvokesConcurrent -XX:G1HeapRegionSize=32m -XX:-G1UseAdaptiveIHOP -XX:InitiatingHeapOccupancyPercent=55 -Xms5g -Xmx5g -Xmn1500m -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.compiler}</test.jvm>
+    <test.jvm>-Dfile.encoding=UTF-8 -XX:+UseParallelGC -XX:+DisableExplicitGC -Xms5g -Xmx5g -Xmn1500m -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=1g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.compiler}</test.jvm>
     <!-- With its defaults, the optimizing compiler costs a test run more than it saves. Here it takes only the hottest code. -->
     <test.compiler>-XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=300000 -XX:MaxInlineLevel=7 -XX:InlineSmallCode=800 -XX:FreqInlineSize=120 -XX:TypeProfileLevel=0 -XX:-C1ProfileBranches -XX:-C1ProfileCalls -XX:-C1ProfileCheckcasts -XX:-C1ProfileInlinedCalls</test.compiler>
     <!-- Several programs share the JVM of the tests, and with it the log and Reactor's threads. -->

@@ -108,7 +108,7 @@ function replaceDetail(page, path) {
   keepUnsent();
   shown = path;
   document.title = page.title;
-  htmx.swap(detail, one('#detail', page).innerHTML, { swapStyle: 'innerHTML', settleDelay: 0 });
+  htmx.swap(detail, one('#detail', page).innerHTML, { swapStyle: 'innerHTML' });
   restoreUnsent();
   showPane(one('#detail', page).dataset.pane);
   refreshDetail();

@@ -91,6 +91,24 @@ class BrowserTourIT {
     }
 
     @Test
+    void aButtonWorksFromTheMomentItAppears() {
+        try (Browser phone = Browser.open(Browser.PHONE)) {
+            phone.go(program.address() + "/simulator");
+            phone.awaitWords("#chat", "小板凳");
+            phone.script("""
+                    const chat = document.querySelector('#chat');
+                    new MutationObserver((changes, observer) => {
+                      const link = [...chat.querySelectorAll('button')].find(each => each.textContent === '改地点');
+                      if (link) { observer.disconnect(); link.click(); }
+                    }).observe(chat, { childList: true });""");
+
+            phone.says("8号楼1单元门禁坏了");
+
+            assertThat(phone.awaitWords(".chat-mine", "改地点")).startsWith("我\n8号楼1单元门禁坏了");
+        }
+    }
+
+    @Test
     void theInboxWorksOnAPhone() {
         try (Browser resident = Browser.open(Browser.DESKTOP);
                 Browser clerk = Browser.open(Browser.PHONE)) {

@@ -82,6 +82,7 @@ class ClosedLoopIT {
     void aNewWeekBegins() {
         weChat.works();
         clock.becomes("2026-11-23T10:00");
+        program.resumeJobs();
         auntLi = TestResident.of(program);
         uncleWang = TestResident.of(program);
     }

@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Timeout;
 
 /** Base class for scenarios that span weeks. Provides a convenor, a steward, a fitter, a fake WeChat and a manual clock. */
 public abstract class TownStories {
@@ -92,19 +94,19 @@ public abstract class TownStories {
     }
 
     @BeforeAll
+    @Timeout(value = 30, unit = TimeUnit.MINUTES) // Other classes may be ahead.
     static void enterTheTown() {
         ONE_CLASS_AT_A_TIME.acquireUninterruptibly();
-        program.resumeJobs();
     }
 
     @AfterAll
     static void leaveTheTown() {
-        program.pauseJobs();
         ONE_CLASS_AT_A_TIME.release();
     }
 
     @BeforeEach
     void theStoryBegins() throws Exception {
+        program.resumeJobs();
         weChat.works();
         weChat.answers("/robot/send", 0, "ok");
         clerk.logIn("admin", Staff.PASSWORD);

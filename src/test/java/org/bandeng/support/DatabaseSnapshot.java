@@ -5,7 +5,6 @@ import io.r2dbc.spi.ConnectionFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import reactor.core.publisher.Mono;
@@ -22,11 +21,14 @@ public final class DatabaseSnapshot {
 
     private final TestProgram program;
     private final String restore;
-    private JdbcTemplate database;
+    private final JdbcTemplate database;
 
     public DatabaseSnapshot(TestProgram program) {
         this.program = program;
-        connect();
+        String url = program.property("spring.flyway.url");
+        database = new JdbcTemplate(new SingleConnectionDataSource(url, "postgres", "", true));
+        // Switches off triggers and foreign keys. Altering the tables would make the program plan each statement again.
+        database.execute("set session_replication_role = replica");
         // Ids go on, because caches use them as keys. Ticket numbers start again, because people type them.
         List<String> steps = new ArrayList<>(List.of(database.queryForObject(
                 "select format('select setval(''ticket_serial'', %s, %L)', last_value, is_called) from ticket_serial",
@@ -48,23 +50,11 @@ public final class DatabaseSnapshot {
         restore = String.join(";\n", steps);
     }
 
-    private void connect() {
-        String url = program.property("spring.flyway.url");
-        database = new JdbcTemplate(new SingleConnectionDataSource(url, "postgres", "", true));
-        // Switches off triggers and foreign keys here. Altering the tables would make the program plan every statement
-        // again.
-        database.execute("set session_replication_role = replica");
-    }
-
     /** Meanwhile it holds the program's only connection, so that none of the program's transactions is open. */
     public void restore() {
-        Connection held = Mono.from(program.bean(ConnectionFactory.class).create())
-                .retry(5)
-                .block();
+        Connection held =
+                Mono.from(program.bean(ConnectionFactory.class).create()).block();
         try {
-            database.execute(restore);
-        } catch (DataAccessResourceFailureException aTestHasKilledTheServer) {
-            connect();
             database.execute(restore);
         } finally {
             Mono.from(held.close()).block();

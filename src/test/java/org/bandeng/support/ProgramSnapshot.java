@@ -31,8 +31,9 @@ public final class ProgramSnapshot {
         this.time = program.bean(Clock.class).instant();
     }
 
-    /** Takes back what tests have done since. Only logins stay. */
+    /** Takes back what tests have done since. Only logins stay. It pauses the jobs, which must not see half of each state. */
     public void restore() {
+        program.pauseJobs();
         database.restore();
         if (program.bean(Clock.class) instanceof MutableClock clock) {
             clock.rewindTo(time);

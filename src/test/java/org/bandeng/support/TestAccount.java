@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.bandeng.dialog.yaml.DialogFolder;
 
 /** An official account at a fake WeChat, with its scripts and the two instances that start when a test first needs them. */
@@ -41,7 +40,6 @@ final class TestAccount {
             List<String> all = new ArrayList<>(List.of(first.storesAsArguments()));
             // It outlives its test. If it polled, it would send some later test's message with outdated settings.
             all.add("--bandeng.job-interval=1h");
-            all.add("--spring.r2dbc.pool.max-size=2");
             all.add("--bandeng.wechat.compatible=true");
             all.add("--bandeng.admin.require-second-factor=true");
             second = TestProgram.start(data, TestEnvironment.arguments(all.toArray(String[]::new)));
@@ -56,10 +54,10 @@ final class TestAccount {
             used = false;
             firstAtStart.restore();
             if (second != null) {
+                second.pauseJobs();
                 secondAtStart.restore();
                 ProgramSnapshot.reloadDirectory(second);
             }
-            Stream.of(first, second).filter(program -> program != null).forEach(TestProgram::pauseJobs);
         }
     }
 

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.bandeng.BandengApplication;
 import org.bandeng.account.FirstLogin;
 import org.bandeng.community.AreaRoleRepository;
@@ -91,10 +93,12 @@ public final class TestProgram implements AutoCloseable {
                 .run(all.toArray(String[]::new)));
     }
 
-    /** Holds the scheduled jobs back until {@link #resumeJobs}; polling takes a tenth of a core. The outbox goes on sending. */
+    /** Waits for the running jobs, and holds all back until {@link #resumeJobs}. The outbox goes on sending. */
     public synchronized void pauseJobs() {
-        context.getBean(ThreadPoolTaskScheduler.class).stop();
+        CompletableFuture<Void> idle = new CompletableFuture<>();
+        context.getBean(ThreadPoolTaskScheduler.class).stop(() -> idle.complete(null));
         paused = true;
+        idle.orTimeout(2, TimeUnit.MINUTES).join();
     }
 
     /** Lets the jobs run, and sooner while the present test class waits. Call it on the test's own thread. */

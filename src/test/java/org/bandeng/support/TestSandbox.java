@@ -29,6 +29,5 @@ final class TestSandbox {
     void reset() {
         program.bean(Faults.class).set(Set.of());
         atStart.restore();
-        program.pauseJobs();
     }
 }

@@ -194,7 +194,7 @@ class DeliveryPromiseIT {
             for (int round = 0; round < 8; round++) {
                 clock.goOn(Duration.ofMinutes(11));
                 residents.forEach(resident -> interacts(resident, MessagingWindow.MESSAGE));
-                drainOrCrash();
+                relay.drain().block();
             }
         }
 

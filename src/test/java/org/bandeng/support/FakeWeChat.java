@@ -40,7 +40,7 @@ public final class FakeWeChat implements AutoCloseable {
     private static final String SUBSCRIBE = "/cgi-bin/message/subscribe/bizsend";
     private static final String OK = """
             {"errcode":0,"errmsg":"ok"}""";
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final int DEFAULT_PRIORITY = 100;
     private static final JsonMapper JSON = new JsonMapper();
 

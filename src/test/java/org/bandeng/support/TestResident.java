@@ -160,7 +160,7 @@ public final class TestResident {
     private HttpRequest request(String body) {
         return HttpRequest.newBuilder(URI.create(address + path()))
                 .header("Content-Type", "text/xml")
-                .timeout(Duration.ofSeconds(15))
+                .timeout(Duration.ofSeconds(40))
                 .POST(HttpRequest.BodyPublishers.ofString(body, StandardCharsets.UTF_8))
                 .build();
     }

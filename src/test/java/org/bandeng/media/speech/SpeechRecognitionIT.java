@@ -211,7 +211,7 @@ class SpeechRecognitionIT {
     @Test
     void aReplyDoesNotOvertakeOneThatIsBeingPushed() {
         weChat.answersSending(okJson("{\"errcode\":0}").withFixedDelay(4_000));
-        SERVICE.answers(qwen("楼道灯坏了。").withFixedDelay(5_000));
+        SERVICE.answers(qwen("楼道灯坏了。").withFixedDelay(6_000));
 
         auntLi.posts(voice(auntLi));
 

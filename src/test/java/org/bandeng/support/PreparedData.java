@@ -20,10 +20,12 @@ import org.springframework.core.env.Environment;
  */
 public final class PreparedData {
 
-    /** The tables are tiny, so planning a statement again would take longer than running it. */
+    /**
+     * Commits stay synchronous, so that they outlive a killed server. The tables are tiny, so planning a statement again would take
+     * longer than running it.
+     */
     private static final String SETTINGS = """
             fsync = off
-            synchronous_commit = off
             full_page_writes = off
             plan_cache_mode = force_generic_plan
             """;

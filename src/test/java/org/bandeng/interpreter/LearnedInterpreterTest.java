@@ -50,6 +50,7 @@ class LearnedInterpreterTest {
         assertThat(TRAINED)
                 .noneMatch(turn -> turn.author().equals(heldOut.get(0).author()));
         assertThat((double) scores.get("exactMatches")).isGreaterThan(0.85);
+        assertThat((double) scores.get("rightDecisions")).isGreaterThan(0.85);
         assertThat((List<?>) scores.get("harmfulCommands")).isEmpty();
         assertThat((List<?>) scores.get("lostReports")).hasSizeLessThan(heldOut.size() / 100);
     }

@@ -100,7 +100,7 @@ public record CommandSummary(
     }
 
     /** Returns what a decision carries out, and then what it asks about. */
-    static List<CommandSummary> of(Decision decision, Scripts scripts) {
+    public static List<CommandSummary> of(Decision decision, Scripts scripts) {
         Stream<CommandSummary> asked = Stream.empty();
         if (decision instanceof Decision.Confirm confirm) {
             asked = Stream.of(of(confirm.question()));

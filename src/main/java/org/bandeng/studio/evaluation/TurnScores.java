@@ -1,5 +1,11 @@
 package org.bandeng.studio.evaluation;
 
+import org.jspecify.annotations.Nullable;
+import org.bandeng.interpreter.Interpretation;
+import org.bandeng.interpreter.ExactCommands;
+import org.bandeng.conversation.correction.CommandSummary;
+import org.bandeng.conversation.Plan;
+import java.util.TreeSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -40,13 +46,15 @@ public final class TurnScores {
     private static final Set<Verb> ENDING =
             EnumSet.of(Verb.WITHDRAW, Verb.RATE, Verb.NO_DANGER, Verb.CANCEL, Verb.FIXED, Verb.ANSWER, Verb.SKIP);
 
+    private static final String WRONG_DECISIONS = "wrongDecisions";
+
     private TurnScores() {}
 
-    /** Returns the share of exact matches, and the messages of each kind of serious mistake. */
+    /** Returns the shares of right readings and right decisions, and the messages of each kind of mistake. */
     public static Map<String, Object> of(
             List<LabelledTurn> turns, DialogRelease release, MessageReader anonymous, LearnedInterpreter interpreter) {
         Map<String, List<String>> mistakes = new LinkedHashMap<>();
-        Stream.of("harmfulCommands", "lostReports", "missedEmergencies", "needlessQuestions", "wrong")
+        Stream.of("harmfulCommands", "lostReports", "missedEmergencies", "needlessQuestions", "wrong", WRONG_DECISIONS)
                 .forEach(name -> mistakes.put(name, new ArrayList<>()));
         for (LabelledTurn turn : turns) {
             MessageReader reader = turn.situation().reader(anonymous);
@@ -56,18 +64,46 @@ public final class TurnScores {
                     .findFirst()
                     .map(LearnedInterpreter.Reading::labels)
                     .orElse(List.of());
-            Decision decision = new CommandPolicy(situation, message, interpreter.read(situation, message)).decide();
+            Decision decision = decision(situation, message, interpreter);
+            Set<String> decided = meanings(CommandSummary.of(decision, release.scripts()).stream()
+                    .map(command -> command.label("")));
+            if (turn.readings().stream().noneMatch(right -> decided.equals(meanings(right.stream())))) {
+                Objects.requireNonNull(mistakes.get(WRONG_DECISIONS))
+                        .add("%s: %s instead of %s".formatted(turn.message(), decided, meanings(turn.commands().stream())));
+            }
             String line = "%s: %s instead of %s".formatted(turn.message(), names(best), names(turn.commands()));
             mistakesOf(turn, best, decision, situation)
                     .forEach(kind -> Objects.requireNonNull(mistakes.get(kind)).add(line));
         }
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("turns", turns.size());
-        report.put(
-                "exactMatches",
-                1 - (double) Objects.requireNonNull(mistakes.get("wrong")).size() / Math.max(1, turns.size()));
+        report.put("exactMatches", shareWithout(mistakes.get("wrong"), turns));
+        report.put("rightDecisions", shareWithout(mistakes.get(WRONG_DECISIONS), turns));
         report.putAll(mistakes);
         return report;
+    }
+
+    private static double shareWithout(@Nullable List<String> mistakes, List<LabelledTurn> turns) {
+        return 1 - (double) Objects.requireNonNull(mistakes).size() / Math.max(1, turns.size());
+    }
+
+    /** Decides as the bot does: exact commands come first, and every rule runs. */
+    private static Decision decision(Situation situation, Message message, LearnedInterpreter interpreter) {
+        List<Interpretation> readings = new ArrayList<>(new ExactCommands(situation, message).read(List.of()));
+        if (!Plan.isSettledBy(readings)) {
+            readings.addAll(interpreter.read(situation, message));
+        }
+        return new CommandPolicy(situation, message, readings).decide();
+    }
+
+    /** A decision's commands have other kinds and another order than labels, so only the verb and the ticket count. */
+    private static Set<String> meanings(Stream<Label> labels) {
+        return labels.map(label -> switch (label.verb()) {
+                    case START -> label.isReport() ? "Start" : "Start:chat";
+                    case ANSWER -> "Answer";
+                    default -> (label.verb().wireName() + " " + label.target()).strip();
+                })
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static List<String> mistakesOf(

@@ -78,10 +78,13 @@ public final class VisitTimeReader {
 
     private Optional<TimeReading> last(List<String> clauses) {
         TimeReading offered = null;
+        boolean unread = false;
         for (int i = 0; i < clauses.size(); i++) {
             String clause = clauses.get(i);
             TimeReading time = timeIn(clause).orElse(null);
             if (time == null) {
+                // 下个月，30号 has its date in two clauses.
+                unread |= VisitTimeText.hasUnreadDate(clause) && !isAway(clause) && !clause.contains("了");
                 continue;
             }
             boolean away = isAway(clause);
@@ -89,7 +92,7 @@ public final class VisitTimeReader {
                 context = time.from();
             }
             if (!away && isOffered(clause, i + 1 < clauses.size() ? clauses.get(i + 1) : "")) {
-                offered = time;
+                offered = unread || VisitTimeText.hasUnreadDate(clause) ? null : time;
             }
         }
         return Optional.ofNullable(offered)

@@ -41,6 +41,12 @@ final class VisitTimeText {
     private static final Pattern CLOCK =
             Pattern.compile("(?<![0-9])" + HOUR + "(?:[到至~～-](?:[上中下]午|晚上)?" + HOUR + ")?(?:多|左右|前后|[以之往]?后|[以之]?前)?");
     private static final Pattern DAY = Pattern.compile(DayResolver.DAYS);
+    private static final Pattern SEVERAL_DAYS = Pattern.compile(".*(?:月|周|星期|礼拜)");
+
+    /** A unit of the calendar, a holiday, or words that count from a day or lead up to one. */
+    private static final Pattern ABOUT_DATE = Pattern.compile("[月年旬节夕周]|星期|礼拜|[放收寒暑长]假|假期|元旦|圣诞|平安夜|腊八|立[春夏秋冬]"
+            + "|(?<![那就是在到\\|]|^)那天|[前后][0-9一两]?天|[改哪]天|(?:[前后]的?|个)\\||\\|[以之过]后的?\\|");
+
     private static final Pattern PART = Pattern.compile("早[上晨]|清早|[上中下]午|傍晚|晚[上饭]|(?<=[今明0-9天日])[早晚]");
 
     private VisitTimeText() {}
@@ -59,6 +65,13 @@ final class VisitTimeText {
                 ASKING.matcher(INNER_PAUSE.matcher(text).replaceAll("")).replaceAll("吧")));
     }
 
+    /** Returns whether words about the date are left beside those that name one day: 元旦过后的 before 周二. */
+    static boolean hasUnreadDate(String clause) {
+        String rest = DAY.matcher(ChineseNumbers.timesInDigits(clause))
+                .replaceAll(day -> SEVERAL_DAYS.matcher(day.group()).matches() ? "月" : "|");
+        return ABOUT_DATE.matcher(rest).find();
+    }
+
     static long daysIn(String clause) {
         return DAY.matcher(ChineseNumbers.timesInDigits(clause)).results().count();
     }
@@ -68,20 +81,25 @@ final class VisitTimeText {
         String text = ChineseNumbers.timesInDigits(clause.replaceAll("(?<=[早晚快慢有])一点(?![钟半])", ""))
                 .replace("一刻", "1刻")
                 .replace("三刻", "3刻");
-        return last(CLOCK.matcher(text)).filter(any -> !text.contains("每")).map(clock -> {
-            Optional<MatchResult> day =
-                    last(DAY.matcher(text).useTransparentBounds(true).region(0, clock.start()));
-            String part = last(PART.matcher(text)
-                            .useTransparentBounds(true)
-                            .region(day.map(MatchResult::end).orElse(0), clock.start()))
-                    .map(found ->
-                            found.group().contains("早") ? "早上" : found.group().replaceAll("^晚.?", "晚上"))
-                    .orElse("");
-            return day.map(found -> found.group().replaceAll("^[今明]$", "$0天") + "的")
-                            .orElse("")
-                    + part
-                    + clock.group().replaceAll("(?<![以之往前])([前后])$", "以$1").replaceAll("点$", "点钟");
-        });
+        return last(CLOCK.matcher(text))
+                .filter(any -> !text.contains("每") && !text.contains("天天"))
+                .map(clock -> {
+                    Optional<MatchResult> day =
+                            last(DAY.matcher(text).useTransparentBounds(true).region(0, clock.start()));
+                    String part = last(PART.matcher(text)
+                                    .useTransparentBounds(true)
+                                    .region(day.map(MatchResult::end).orElse(0), clock.start()))
+                            .map(found -> found.group().contains("早")
+                                    ? "早上"
+                                    : found.group().replaceAll("^晚.?", "晚上"))
+                            .orElse("");
+                    return day.map(found -> found.group().replaceAll("^[今明]$", "$0天") + "的")
+                                    .orElse("")
+                            + part
+                            + clock.group()
+                                    .replaceAll("(?<![以之往前])([前后])$", "以$1")
+                                    .replaceAll("点$", "点钟");
+                });
     }
 
     private static Optional<MatchResult> last(Matcher matcher) {

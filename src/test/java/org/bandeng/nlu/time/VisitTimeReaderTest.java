@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.LocalDateTime;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VisitTimeReaderTest {
 
@@ -81,6 +82,24 @@ class VisitTimeReaderTest {
                         .map(TimeReading::value)
                         .orElse(null))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "元旦过后的周二上午十点来",
+                "下个月的30号上午十点来",
+                "下个月，30号下午三点来吧",
+                "除夕晚上七点来",
+                "月底的周五下午来",
+                "下个月第一个周一上午九点来",
+                "我出差回来那天下午三点来",
+                "放假后的周三上午来",
+                "圣诞节下午两点来",
+                "天天下午四五点就来"
+            })
+    void unreadWordsAboutTheDateLeaveNoTime(String message) {
+        assertThat(VisitTimeReader.read(NOW, message, null)).isEmpty();
     }
 
     @ParameterizedTest

@@ -41,8 +41,8 @@ public final class PersonalData {
             "(?<![0-9A-Za-z])[1-8](?:\\s?[0-9]){5}\\s?(?:1\\s?9|2\\s?0)(?:\\s?[0-9]){2}\\s?[01]\\s?[0-9]\\s?[0-3]\\s?[0-9](?:\\s?[0-9]){3}\\s?[0-9Xx](?![0-9])"
                     + "|(?<=身份证[号码是为:\\s]{0,4})[1-8][0-9]{14}(?![0-9])");
 
-    public static final Pattern PLATE =
-            Pattern.compile("[京津沪渝冀豫云辽黑湘皖鲁新苏浙赣鄂桂甘晋蒙陕吉闽贵粤青藏川宁琼][A-Za-z][·•.\\s-]?[A-Za-z0-9]{5,6}(?![A-Za-z0-9])");
+    public static final Pattern PLATE = Pattern.compile("[京津沪渝冀豫云辽黑湘皖鲁新苏浙赣鄂桂甘晋蒙陕吉闽贵粤青藏川宁琼][A-Za-z][·•.\\s-]?"
+            + "(?:[A-Za-z0-9]{5,6}|[A-Za-z][·•.\\s-][A-Za-z0-9]{5}|[A-Za-z0-9]{4}[挂学警港澳])(?![A-Za-z0-9])");
 
     static final TextPattern ANY_PLATE = TextPattern.compile(PLATE.pattern());
 

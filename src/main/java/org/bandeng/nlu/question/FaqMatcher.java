@@ -69,6 +69,7 @@ public final class FaqMatcher {
     /** The office's own entries, with the subjects of their wordings. */
     private final Map<Faq.Entry, List<QuestionSubject>> written = new LinkedHashMap<>();
 
+    private final EntryTerms terms;
     private final EmbeddingIndex index;
     private final TextVectorizer vectorizer;
     private final NearestExamples others;
@@ -100,6 +101,7 @@ public final class FaqMatcher {
                 .forEach(entry -> written.put(
                         entry,
                         entry.questions().stream().map(QuestionSubject::of).toList()));
+        terms = new EntryTerms(faq.entries());
         index = new EmbeddingIndex(known, question -> question.vector().meaning());
         unanswered = faq.unanswered().stream().map(PlainText::withoutAddress).collect(Collectors.toUnmodifiableSet());
     }
@@ -178,6 +180,7 @@ public final class FaqMatcher {
         ScoredEntry best = meant.get(0);
         return best.score() > (own.isEmpty() ? MIN_SCORE : MIN_OFFICE_SCORE)
                         && !leavesOut(best.entry(), words)
+                        && (best.entry().own() || terms.areShared(best.entry(), words))
                         && meant.size() == 1
                         && !others.hasOutside(
                                 category,

@@ -65,6 +65,16 @@ public record QuestionSubject(Set<Integer> characters, List<Boolean> marks, List
                         : List.of(List.of(details, EverydayQuestions.officesIn(question))));
     }
 
+    /** Returns whether it says what it is about, unlike 要钱吗. */
+    public boolean namesSomething() {
+        return characters.size() > 1;
+    }
+
+    /** Returns how many of its characters a text lacks. */
+    public long countMissingIn(String text) {
+        return characters.stream().filter(sign -> text.indexOf(sign) < 0).count();
+    }
+
     /** Returns whether an answer to one question surely answers the other. */
     boolean isSame(QuestionSubject other) {
         return characters.size() > 1 && characters.equals(other.characters) && marks.equals(other.marks);
@@ -114,6 +124,11 @@ public record QuestionSubject(Set<Integer> characters, List<Boolean> marks, List
     private static List<?> everyday(String question) {
         List<?> details = EverydayQuestions.detailsIn(question);
         return details.isEmpty() ? EverydayQuestions.factsIn(question) : details;
+    }
+
+    /** Returns the stretches between the words that any question has. */
+    static Stream<String> phrasesOf(String question) {
+        return Stream.of(FILLERS.replaceAll(question, " ").split(" +"));
     }
 
     private static Set<Integer> charactersOf(String question) {

@@ -25,6 +25,12 @@ class FaqMatcherTest {
             withOwn("居民医保怎么缴费", "高龄补贴去哪申请", "护照怎么办", "电梯卡怎么充值", "居住证明怎么开", "物业费多少钱");
 
     @ParameterizedTest
+    @ValueSource(strings = {"办护照要带什么材料", "办港澳通行证要带什么材料", "办驾照需要什么材料"})
+    void anEntryNeedsAWordOfItsOwn(String words) {
+        assertThat(RELEASE.understanding().findFaqEntry(words)).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"3号楼停水了", "楼上装修太吵了", "电动车堵在楼道口", "你好", "1", ""})
     void reportsAndGreetingsMatchNoFaqEntry(String words) {
         assertThat(RELEASE.understanding().findFaqEntry(words)).isEmpty();

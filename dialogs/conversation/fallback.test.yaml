@@ -3,7 +3,7 @@ stories:
     turns:
       - resident: 那个东西
         bot:
-          - 具体是什么情况，在哪里？
+          - 您请说，具体是什么情况，在哪里？
       - resident: 楼道灯不亮了
         bot:
           - 是几号楼几单元，还是小区哪个位置？
@@ -19,7 +19,7 @@ stories:
     turns:
       - resident: 那个东西
         bot:
-          - 具体是什么情况，在哪里？
+          - 您请说，具体是什么情况，在哪里？
       - resident: 就是那样的那个
         opens:
           category: other
@@ -32,7 +32,7 @@ stories:
     turns:
       - resident: 那个东西
         bot:
-          - 具体是什么情况，在哪里？
+          - 您请说，具体是什么情况，在哪里？
       - resident: 算了
         bot:
           - 好的，这件先放下。以前登记过的、投过的票都还在，有事随时告诉我。
@@ -41,10 +41,10 @@ stories:
     turns:
       - resident: 那个东西
         bot:
-          - 具体是什么情况，在哪里？
+          - 您请说，具体是什么情况，在哪里？
       - resident: 呃
         bot:
-          - 具体是什么情况，在哪里？
+          - 您请说，具体是什么情况，在哪里？
       - resident: 呃呃
         opens:
           category: other
@@ -57,7 +57,7 @@ stories:
     turns:
       - resident: 树
         bot:
-          - 具体是什么情况，在哪里？
+          - 您请说，具体是什么情况，在哪里？
       - resident: 长到我家窗户里来了
         bot:
           - 在什么位置？说最近的楼号就行。

@@ -8,7 +8,7 @@ steps:
   - ask: detail
     label: 具体情况
     sentence: true
-    text: 具体是什么情况，在哪里？
+    text: 您请说，具体是什么情况，在哪里？
   - hear: place
     accept: place
     home: false

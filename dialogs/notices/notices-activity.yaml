@@ -37,7 +37,7 @@ activity-rated: "{count} 分，记下了，谢谢您。"
 activity-list: |-
   您想看哪一个？回个数字就行。
   {options}
-activity-none: 您家附近现在没有这样的安排。有别的事，直接跟我说就行。
+activity-none: 我这里现在没有您家附近的安排。想问某一件，直接说，我请工作人员答复。
 activity-none-without-home: 还不知道您住在哪里。告诉我“我住3号楼2单元501”，再问一次，我看看附近有没有。
 activity-home-needed: “{title}”：{time}，{place}。想参加，请先告诉我您住哪里，例如“我住3号楼2单元501”，再回复“活动”。
 activity-elsewhere: “{title}”这次请的是别处的住户，不好意思。回复“活动”看您家附近有哪些。
@@ -83,6 +83,23 @@ duty-left: 好的，您退出轮值了。谢谢您这段时间的照看。
 announcement: |-
   社区通知（{time} 发布）：
   {text}
+
+# 居民接着通知或者活动说话。通知里写了的，用 notice-quoted 答；别的转给发通知的人（notice-remark）。
+activity-facts: |-
+  {title}：{time}，{place}。
+  {summary}
+  {note}
+notice-quoted: |-
+  通知里是这么说的：
+  {text}
+notice-asked: |-
+  通知里是这么说的：
+  {text}
+  里面没写到的，我请工作人员答复您。
+notice-noted: 您的话记在“{title}”下面了，工作人员看得到。
+notice-remark: |-
+  居民说到“{title}”：{note}
+  {page}
 
 works-announced: |-
   施工提醒：{title}，在{place}，{time}。

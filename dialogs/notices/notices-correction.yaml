@@ -6,6 +6,7 @@ repair-category-words: 不是这类事/改类别/类别不对/类别错了
 # 问要改什么的时候，这些话算“是”。
 repair-words: 要改/改吧
 repair-place-ask: 编号 {ticket.number}（{ticket.title}）的地点改成哪里？比如“5号楼1单元”“东门”。
+repair-place-missing: 师傅该去哪里？请说楼号和单元号，比如“5号楼1单元501”。
 repair-category-ask: 编号 {ticket.number} 现在按“{ticket.title}”办。实际是什么事？说一句就行，比如“门禁坏了”。
 repair-which: |-
   您说的是哪一件？回复前面的数字就行。

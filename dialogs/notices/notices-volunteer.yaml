@@ -11,6 +11,7 @@ volunteer-request: |-
 volunteer-request-options: |-
   我去/我来/我接/能去/好/好的/没问题/我有空/我去看看
   不方便/去不了/没空/不行/有事
+volunteer-asked-again: 您的话我转给经办的同事了。能去的话，回一句“我去”，我就把地点告诉您。
 volunteer-late: 这件事已经有人去了，谢谢您，下次再请您。
 volunteer-declined: 好的，没关系，下次再请您。
 volunteer-task: |-

@@ -19,7 +19,7 @@ steps:
     accept: place
     home: false
   # 问话里说到了自家以外的地方，多半那里有事：回答以外，也登记给人看。
-  - when: answer != "" && (place == "" || request.contains("家"))
+  - when: answer != "" && (place == "" || request.matches("家([^园苑属]|$)"))
     then:
       - say: |-
           {answer}

@@ -69,6 +69,11 @@ public record Activity(
         CANCELLED
     }
 
+    /** Returns the key of what residents write about it. */
+    public String subject() {
+        return "activity:" + id;
+    }
+
     public boolean isOpen() {
         return status == Status.OPEN;
     }

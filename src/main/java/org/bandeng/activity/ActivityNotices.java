@@ -49,6 +49,7 @@ public class ActivityNotices {
         ChatQuestion question = ChatQuestion.of(type, SIGN_UP, activity.id()).withContext(activity.title());
         if (activity.kind() == Activity.Kind.WORKS) {
             return notice("works-announced", activity)
+                    .asking(ChatQuestion.of(ChatQuestion.Type.NONE, SIGN_UP, activity.id()))
                     .with("text", activity.noiseHours())
                     .with("next", ChineseDates.format(LocalDate.ofInstant(activity.startsAt(), clock.getZone())))
                     .with("due", ChineseDates.format(LocalDate.ofInstant(activity.endsAt(), clock.getZone())));

@@ -7,15 +7,18 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.Place;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.data.ValidationException;
+import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.notification.broadcast.Receipt;
 import org.bandeng.notification.broadcast.Receipts;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
@@ -32,7 +35,10 @@ public class Announcements {
     /** Keeps a message within WeChat's 2,048 bytes. */
     public static final int LONGEST_TEXT = 500;
 
-    private static final String NOTICE = "announcement";
+    /** The name of the notice, and of the chat commands for what residents say about it. */
+    public static final String NOTICE = "announcement";
+
+    private static final int TITLE_LENGTH = 16;
 
     private final Sql sql;
     private final NotificationService notifications;
@@ -42,7 +48,24 @@ public class Announcements {
 
     /** An announcement. Its venue is empty for the whole community. */
     public record Announcement(
-            long id, String text, String venue, Instant createdAt, Instant expiresAt, boolean stopped) {}
+            long id,
+            String text,
+            String venue,
+            Instant createdAt,
+            Instant expiresAt,
+            boolean stopped,
+            @Nullable StaffId authorId) {
+
+        /** Returns the key of what residents write about it. */
+        public String subject() {
+            return "announcement:" + id;
+        }
+
+        /** It has none, so its beginning stands for it. */
+        public String title() {
+            return Excerpt.of(text, TITLE_LENGTH);
+        }
+    }
 
     /** How many residents have got an announcement, and how many still can. */
     public record Reach(Announcement announcement, long sent, long waiting) {}
@@ -66,6 +89,7 @@ public class Announcements {
                         .with("number", id)
                         .with("text", text)
                         .with("time", LocalDate.now(clock))
+                        .asking(ChatQuestion.of(ChatQuestion.Type.NONE, NOTICE, id))
                         .expiringAt(now.plus(lifetime)))
                 .flatMap(notice -> places.isEmpty()
                         ? notifications.broadcast(null, List.of(), notice)
@@ -73,6 +97,10 @@ public class Announcements {
                                 .concatMap(place -> notifications.broadcast(place.id(), List.of(), notice))
                                 .then())
                 .as(transaction::transactional);
+    }
+
+    public Mono<Announcement> find(long id) {
+        return sql.queryFirst(Announcement.class, "select * from announcement where id = $1", id);
     }
 
     /** Drops the messages that have not gone out. Staff with a limited scope can stop only their own announcements. */

@@ -133,7 +133,7 @@ public class CorrectionService {
                 .flatMap(stored -> contextOf(resident, state, stored).flatMap(present -> {
                     String text = ((InboundMessage.Content.Text) present.content()).text();
                     MessageContext context = present.with(
-                            new MisreadState(stored, present.read(text, "").text()).removeFrom(state));
+                            new MisreadState(stored, present.read(text, "").written()).removeFrom(state));
                     return situations
                             .load(context)
                             .map(situation -> new Subject(stored, context, situation, context.read(text, "")));
@@ -203,7 +203,11 @@ public class CorrectionService {
 
     private Mono<TurnResult> execute(Subject subject, List<Command> commands, StoredConversation state) {
         return executor.execute(
-                new Plan(subject.situation, subject.message.text(), List.of(), List.of(new Decision.Execute(commands))),
+                new Plan(
+                        subject.situation,
+                        subject.message.written(),
+                        List.of(),
+                        List.of(subject.message.unmasked(new Decision.Execute(commands)))),
                 subject.context.with(state));
     }
 
@@ -223,7 +227,7 @@ public class CorrectionService {
         TurnResult kept = asked != null && asked.kind() == Confirmation.Kind.DANGER
                 ? result.withState(result.after().withConfirmation(asked))
                 : result;
-        Map<String, String> facts = Map.of("text", Excerpt.of(subject.message.text(), QUOTED_LENGTH));
+        Map<String, String> facts = Map.of("text", Excerpt.of(subject.message.written(), QUOTED_LENGTH));
         return kept.precededBy(subject.situation.texts().render("corrected", facts));
     }
 

@@ -21,7 +21,9 @@ import org.bandeng.dialog.Variables;
 import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
+import org.bandeng.interpreter.QuestionReader;
 import org.bandeng.knowledge.FoundAnswer;
+import org.bandeng.nlu.question.QuestionSubject;
 import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
 
@@ -125,16 +127,34 @@ public record MessageContext(
 
     /** Returns whether a text clearly reports something broken. */
     public boolean isReport(String words) {
-        return AnswerPatterns.describesProblem(words)
-                && release().soundsLikeReport(reader.understanding().categories(words))
-                && (words.contains("我家")
-                        || words.contains("坏了")
+        String masked = reader.mask(words);
+        return AnswerPatterns.describesProblem(masked)
+                && release().soundsLikeReport(reader.understanding().categories(masked))
+                && (masked.contains("我家")
+                        || masked.contains("坏了")
                         || placeIn(words).isPresent());
+    }
+
+    public boolean isQuestion(String words) {
+        return QuestionReader.hasFormOfQuestion(reader.mask(words));
+    }
+
+    /** Returns whether a text has all that a question is about. It can be seen to give a time, but not an amount. */
+    public boolean isAnsweredBy(String question, String text) {
+        return QuestionSubject.of(reader.mask(question)).countMissingIn(text) == 0
+                && (!QuestionSubject.asksForFigure(question)
+                        || (!question.contains("多少")
+                                && reader.words(text, "", null).analysis().time() != null));
+    }
+
+    /** Returns whether a question is about a word that a text lacks. */
+    public boolean asksForMoreThan(String question, String text) {
+        return QuestionSubject.of(reader.mask(question)).countMissingIn(text) > 1;
     }
 
     /** Returns whether a text sounds like an emergency. */
     public boolean isEmergency(String words) {
-        return !reader.understanding().detectEmergency(words, 0).isEmpty();
+        return !reader.understanding().detectEmergency(reader.mask(words), 0).isEmpty();
     }
 
     /** Returns whether a dialog is waiting for an answer. */

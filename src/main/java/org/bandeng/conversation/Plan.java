@@ -8,9 +8,12 @@ import org.bandeng.dialog.EngineResult;
 import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.policy.SubjectRule;
 import org.bandeng.knowledge.FoundAnswer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What will be done about a message.
@@ -18,13 +21,16 @@ import org.bandeng.knowledge.FoundAnswer;
  * @param readings the interpretations, the best first
  * @param decisions tried in order until a handler takes one
  * @param answers what the office's documents say, by question
+ * @param mayBeOtherMatter whether the words might be a matter of their own, should they stay with their subject
  */
 public record Plan(
         Situation situation,
         String text,
         List<Interpretation> readings,
         @With List<Decision> decisions,
-        @With Map<String, FoundAnswer> answers) {
+        @With Map<String, FoundAnswer> answers,
+        @Nullable Subject subject,
+        boolean mayBeOtherMatter) {
 
     private static final int NOTED_READINGS = 3;
 
@@ -34,17 +40,29 @@ public record Plan(
     }
 
     public Plan(Situation situation, String text, List<Interpretation> readings, List<Decision> decisions) {
-        this(situation, text, readings, decisions, Map.of());
+        this(situation, text, readings, decisions, Map.of(), null, false);
     }
 
-    /** Lets the policy decide. */
+    /** Lets the policy decide, and puts the masked names back. */
     public static Plan of(Situation situation, Message message, List<Interpretation> readings) {
+        CommandPolicy policy = new CommandPolicy(situation, message, readings);
+        List<Decision> decisions = policy.decideInOrder();
         return new Plan(
-                situation,
-                message.text(),
-                readings,
-                new CommandPolicy(situation, message, readings).decideInOrder(),
-                Map.of());
+                situation.withWordsChanged(message::unmasked),
+                message.written(),
+                readings.stream()
+                        .map(each -> new Interpretation(
+                                each.commands(), each.probability(), message.unmasked(each.labels())))
+                        .toList(),
+                message.unmasked(decisions),
+                Map.of(),
+                Subject.of(message, situation).orElse(null),
+                decisions.stream().filter(SubjectRule::keepsWords).anyMatch(policy::mayBeOtherMatter));
+    }
+
+    /** Returns whether the reply to a decision offers to register the words as another matter. */
+    public boolean offersOtherMatter(Decision decision) {
+        return mayBeOtherMatter && SubjectRule.keepsWords(decision);
     }
 
     /** Returns whether a reading surely applies, so that no model is needed. */

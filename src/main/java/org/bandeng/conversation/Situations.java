@@ -18,8 +18,10 @@ import org.bandeng.dialog.slot.SlotType;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.nlu.danger.Triage;
+import org.bandeng.notification.ChatQuestion;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the stored conversation and what was loaded beside it together. Stories use it with tickets in memory. */
@@ -28,17 +30,20 @@ public record Situations(MessageContext context, Instant now) {
     /**
      * Returns the situation.
      *
-     * @param ofFeatures the open questions of features, newest first
+     * @param messages the open questions of features, newest first
      * @param dialogAsks false if staff have written since the dialog's question, so that the next words are for them
      * @param confirmable whether the stored confirmation can still be answered
      */
     public Situation of(
             boolean withStaff,
             List<KnownTicket> tickets,
-            List<OpenQuestion.OfFeature> ofFeatures,
+            List<OpenQuestion.OfFeature> messages,
             boolean dialogAsks,
             boolean confirmable) {
         StoredConversation before = context.before();
+        List<OpenQuestion.OfFeature> ofFeatures = messages.stream()
+                .filter(asked -> asked.question().type() != ChatQuestion.Type.NONE)
+                .toList();
         List<OpenQuestion> questions = new ArrayList<>();
         Confirmation confirmation = before.confirmation();
         if (confirmable && confirmation != null) {
@@ -61,7 +66,26 @@ public record Situations(MessageContext context, Instant now) {
                         .map(ticket -> ticket.withListed(before.shown().indexOf(ticket.number()) + 1))
                         .toList(),
                 emergency(tickets),
-                before.question());
+                before.question(),
+                latest(messages));
+    }
+
+    private Subject.@Nullable Latest latest(List<OpenQuestion.OfFeature> messages) {
+        Optional<Subject.Latest> own =
+                Optional.ofNullable(context.before().subject()).map(subject -> subject.latest(now));
+        return messages.stream()
+                .filter(asked -> asked.recency() == OpenQuestion.Recency.ADJACENT)
+                .findFirst()
+                .map(asked -> new Subject.Latest(
+                        "",
+                        asked.question(),
+                        true,
+                        asked.age(),
+                        own.filter(last -> last.age().compareTo(Subject.GAP) <= 0)
+                                .map(Subject.Latest::otherMatter)
+                                .orElse("")))
+                .or(() -> own)
+                .orElse(null);
     }
 
     private Optional<OpenQuestion> dialogQuestion() {

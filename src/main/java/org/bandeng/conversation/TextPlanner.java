@@ -44,6 +44,7 @@ public record TextPlanner(
     public Mono<Plan> plan(MessageContext context, String text, String tap, boolean mayAskOutside) {
         return situations
                 .apply(context)
+                .map(context.reader()::mask)
                 .flatMap(loaded -> {
                     // A tap never answers a confirmation.
                     Situation situation = tap.isEmpty() ? loaded : without(OpenQuestion.Source.CONFIRMATION, loaded);
@@ -67,7 +68,7 @@ public record TextPlanner(
                 .apply(context)
                 .flatMap(loaded -> plan(
                         context,
-                        without(OpenQuestion.Source.FEATURE, loaded),
+                        without(OpenQuestion.Source.FEATURE, context.reader().mask(loaded)),
                         context.read(words, ""),
                         List.of(),
                         false));

@@ -36,8 +36,9 @@ final class AnswerHandler {
     void answer(Input.Words words, Script script, DialogFrame top) {
         PlaceMatch place = words.analysis().place();
         boolean saysMore = asksForPlace(script, top)
-                ? place.isOne()
-                        && AnswerPatterns.saysMoreThan(words.text(), place.one().name())
+                ? (place.isOne()
+                        ? AnswerPatterns.saysMoreThan(words.text(), place.one().name())
+                        : !PlaceSlot.description(words.text()).equals(words.text()))
                 : DialogEngine.pendingQuestion(scripts, turn.result().state())
                                 .filter(question -> question.kind().type() == ValueType.FLAG)
                                 .isPresent()
@@ -84,8 +85,8 @@ final class AnswerHandler {
             turn.note(ask.question().slot() + " = ?", EngineResult.Note.MISSED);
         }
         turn.replaceAll(frame -> frame.equals(top) || turn.opensTicket(frame) ? withDetail(frame, words) : frame);
-        if (asksForPlace(script, top) && top.tries() > 0) {
-            // After one failed answer, the resident's words are the place.
+        if (asksForPlace(script, top) && top.tries() > 0 && saysWhere(words)) {
+            // After one failed answer, any words that say where are the place.
             runner.run(words);
             return;
         }
@@ -96,6 +97,10 @@ final class AnswerHandler {
         } else {
             askAgain(script, Objects.requireNonNull(turn.top()));
         }
+    }
+
+    private static boolean saysWhere(Input.Words words) {
+        return words.analysis().place().named() || PlaceSlot.isSomewhere(words.text());
     }
 
     /** What is still unclear after the second question goes to staff as it is. */

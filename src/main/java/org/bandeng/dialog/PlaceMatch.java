@@ -29,6 +29,16 @@ public record PlaceMatch(List<Candidate> places, boolean complete, boolean named
         return places.isEmpty() || complete || wide ? this : new PlaceMatch(places.subList(0, 1), true, true);
     }
 
+    /** Returns a text without the estate's name, with which the name of each of its places begins. */
+    public String withoutEstateIn(String text) {
+        String name = places.isEmpty() ? "" : places.get(0).name();
+        int end = 0;
+        while (end < name.length() && text.contains(name.substring(0, end + 1))) {
+            end++;
+        }
+        return end < 2 ? text : text.replace(name.substring(0, end), "");
+    }
+
     public boolean isOne() {
         return places.size() == 1;
     }

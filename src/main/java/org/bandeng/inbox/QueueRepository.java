@@ -89,6 +89,7 @@ public class QueueRepository {
                         union all select r.id, 'home_visit', d.created_at, null, null from home_visit_task d join residents r on r.id = resident_id where done_at is null
                         and ($1 or exists (select 1 from message m where m.id = d.message_id and (m.ticket_id is null or m.ticket_id in (select id from tickets))))
                         union all select r.id, 'mentioned', at, null, $3 from resident_note join residents r on r.id = resident_id where unread_by <> '{}' and $3 = any(unread_by)
+                        union all select r.id, 'mentioned', m.created_at, m.created_at, $3 from message m join residents r on r.id = m.resident_id where m.unread_by = $3
                         union all select r.id, 'unfinished', turn.at, turn.at - interval '10 seconds', null
                             from ((select resident_id from conversation_wait order by due_at desc limit 200)
                                 union (select resident_id from dialog_turn where ending = 'paused' and at > $5 - interval '1 day' order by at desc limit 200)) asked

@@ -20,6 +20,7 @@ import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Repair;
 import org.bandeng.notification.ChatQuestion;
 
 /** Reads what needs no model: taps, codes, numbers, the scripts' start phrases and the exact words of an answer. */
@@ -136,6 +137,7 @@ public record ExactCommands(Situation situation, Message message) {
         ExactTicketCommands tickets = new ExactTicketCommands(situation, message);
         return new ScheduleBuilder(situation, message)
                 .exact()
+                .or(this::otherMatter)
                 .map(Interpretation::exact)
                 .or(tickets::withdrawal)
                 .or(() -> new RepairReader(situation, message).read().map(Interpretation::exact))
@@ -147,9 +149,28 @@ public record ExactCommands(Situation situation, Message message) {
                 .orElse(List.of());
     }
 
+    /** At the question whether it is a neighbour's matter, 另一件事 is the answer. */
+    private Optional<Command> otherMatter() {
+        if (!situation.texts().isListed(Repair.OTHER_MATTER, message.text())
+                || situation
+                        .openAlarm()
+                        .filter(any -> situation.emergency() != null)
+                        .isPresent()
+                || situation
+                        .dialogQuestion()
+                        .filter(asked -> asked.type().equals("join"))
+                        .isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(Optional.ofNullable(situation.latest())
+                .filter(last -> !last.otherMatter().isEmpty() && last.age().compareTo(Subject.OURS) <= 0)
+                .map(last -> new ReportBuilder(situation, message).apart(last.otherMatter()))
+                .orElseGet(() -> new GeneralCommand.Unclear(Input.Words.of(""))));
+    }
+
     /** In a dialog, only a phrase of a script that may interrupt counts. Any other may be the answer. */
     private Optional<Command> started() {
-        Script script = situation.scripts().startedBy(message.text()).orElse(null);
+        Script script = situation.scripts().startedBy(message.written()).orElse(null);
         if (script == null) {
             return Optional.empty();
         }
@@ -232,7 +253,7 @@ public record ExactCommands(Situation situation, Message message) {
     }
 
     private Optional<Command> wordless() {
-        if (MessageText.hasWords(message.text())) {
+        if (MessageText.hasWords(message.written())) {
             return Optional.empty();
         }
         if (situation.dialogQuestion().isPresent()) {

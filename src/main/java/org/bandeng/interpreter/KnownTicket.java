@@ -35,7 +35,7 @@ public record KnownTicket(
         String number,
         String script,
         String title,
-        String words,
+        @With String words,
         String place,
         @Nullable PlaceId placeId,
         Relation relation,
@@ -49,7 +49,8 @@ public record KnownTicket(
         @With boolean urgent,
         @With Triage triage,
         @With boolean staffOnly,
-        @With boolean today) {
+        @With boolean today,
+        @With LastWord lastWord) {
 
     private static final int SHOWN_WORDS = 17;
 
@@ -58,6 +59,16 @@ public record KnownTicket(
         OWN,
         FOLLOWED,
         ASSIGNED
+    }
+
+    /** Who wrote the last message about the ticket. */
+    public enum LastWord {
+        /** The sender, or the bot in reply to them. */
+        THEIRS,
+        /** We did. It has reached the sender, who has written nothing since. */
+        OURS,
+        /** We did, but it has not reached the sender, or they have gone on to something else. */
+        PAST
     }
 
     /** How far the ticket is, as far as it matters for the meaning of a message. */

@@ -9,11 +9,12 @@ import org.bandeng.community.Place;
 import org.bandeng.dialog.Input;
 import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
+import org.bandeng.nlu.NameMask;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.place.ListMarks;
 import org.jspecify.annotations.Nullable;
 
-/** A resident's text with its analysis, which is computed once and only if it is needed. */
+/** A resident's text with its analysis, which is computed once and only if it is needed. The directory's names are masked in it. */
 public final class Message {
 
     private static final double LEAST_PROBABILITY = 0.01;
@@ -34,7 +35,7 @@ public final class Message {
     Message(MessageReader reader, String written, String tap, @Nullable Place context) {
         this.reader = reader;
         // Normalizing comes first, because it can make a tag of other text.
-        this.text = Markup.strip(MessageText.normalize(written)).strip();
+        this.text = reader.mask(Markup.strip(MessageText.normalize(written)).strip());
         this.unmarked = ListMarks.blankOut(text);
         this.placeholder = MessageText.hasPlaceholder(written);
         this.sentence = text;
@@ -53,9 +54,20 @@ public final class Message {
         return sentence;
     }
 
-    /** Returns the normalized text. */
+    /** Returns the normalized text, with the names masked. */
     public String text() {
         return text;
+    }
+
+    /** Returns the normalized text with its names. */
+    public String written() {
+        return unmasked(text);
+    }
+
+    /** Returns a text, a command or a decision with the names put back. */
+    public <T> T unmasked(T masked) {
+        NameMask names = analyses().names();
+        return names.isEmpty() ? masked : RecordTexts.change(masked, names::unmask);
     }
 
     /** Returns the id of the tapped choice; empty if the text was typed. */
@@ -66,7 +78,9 @@ public final class Message {
     /** Returns whether it is only a friendly emoticon or the like, which needs no more than a nod. */
     boolean isGesture() {
         return !placeholder
-                && text.codePoints().noneMatch(sign -> Character.isLetterOrDigit(sign) || "?？👎".indexOf(sign) >= 0);
+                && written()
+                        .codePoints()
+                        .noneMatch(sign -> Character.isLetterOrDigit(sign) || "?？👎".indexOf(sign) >= 0);
     }
 
     public MessageReader reader() {

@@ -4,6 +4,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -40,6 +41,10 @@ public record MessageReader(
     private static final Pattern OF_SPEAKER = Pattern.compile(
             "(?:住在?|家在|爬[了的上到]?)[0-9一二两三四五六七八九十]{1,3}[楼层]|^(?:还有|另外)?(?:我们?家|就?[是在])?(?=[0-9]{1,2}0[1-9])");
 
+    /** 全小区业主 are people, and 整个小区就我们楼 is one building. */
+    private static final TextPattern EVERYWHERE =
+            TextPattern.compile("(?:[全整]个?小区|每一?[栋幢]楼?|每个楼|所有楼栋)(?![楼的]?(?:业主|居民|住户|人)|[都也]?[就只])");
+
     /** Returns a reader whose messages share their analyses. It is meant for one turn. */
     public MessageReader forOneTurn() {
         return new MessageReader(understanding.forOneTurn(), directory, home, now);
@@ -48,6 +53,15 @@ public record MessageReader(
     /** Reads a message. A place that the open dialog already knows is the context for a partial one such as 2单元. */
     public Message read(String written, String tap, Scripts scripts, ConversationState dialog) {
         return new Message(forOneTurn(), written, tap, placeWithId(DialogEngine.contextPlaceId(scripts, dialog)));
+    }
+
+    /** Hides the directory's names, which carry no meaning. Only a reader {@link #forOneTurn} can read their places afterwards. */
+    public String mask(String text) {
+        return understanding.mask(text, directory);
+    }
+
+    public Situation mask(Situation situation) {
+        return situation.withWordsChanged(this::mask);
     }
 
     /** Returns a text with its place and time. */
@@ -68,7 +82,23 @@ public record MessageReader(
                 return new PlaceMatch(List.of(new Candidate("", address.group())), true, true);
             }
         }
-        return HomeAddress.match(text, understanding.place(text, directory, context), home);
+        PlaceMatch match = HomeAddress.match(text, understanding.place(text, directory, context), home);
+        return (match.wide() || !match.named()) && EVERYWHERE.occursIn(text) ? wholeEstate(match, context) : match;
+    }
+
+    /** It is the estate that is named, or else the one that is being talked about, or the resident's. */
+    private PlaceMatch wholeEstate(PlaceMatch named, @Nullable Place context) {
+        Place near = context != null ? context : home == null ? null : home.place();
+        List<Place> estates = near != null
+                ? List.of(directory.compoundOf(near))
+                : directory.ofKind(Place.Kind.BUILDING).stream()
+                        .map(directory::compoundOf)
+                        .distinct()
+                        .toList();
+        List<Candidate> places = named.named()
+                ? named.places()
+                : HomeAddress.match(new PlaceReading(estates, "", "", "", true)).places();
+        return places.isEmpty() ? named : new PlaceMatch(places, places.size() == 1, true, true);
     }
 
     /** Reads the place that replaces a ticket's. What the words leave out stays: the building, the unit, the floor or the flat. */

@@ -1,6 +1,7 @@
 package org.bandeng.interpreter;
 
 import java.time.Duration;
+import lombok.With;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.SlotType;
@@ -39,7 +40,7 @@ public sealed interface OpenQuestion {
             String label,
             SlotType slot,
             SlotType.ParseContext context,
-            String opening,
+            @With String opening,
             boolean vague,
             Duration age)
             implements OpenQuestion {

@@ -1,6 +1,5 @@
 package org.bandeng.interpreter;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +28,6 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
 
     /** A shorter report that fits no category says too little to send anybody. */
     private static final int MIN_CATCH_ALL_LETTERS = 8;
-
-    /** Within this time, a question without an answer joins the one that was passed to the office. */
-    private static final Duration SAME_ENQUIRY = Duration.ofMinutes(10);
 
     public ReportBuilder(Situation situation, Message message) {
         this(situation, message, Map.of());
@@ -74,6 +70,19 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
         boolean joins = script.opensTicket() && !vagueOpening().isEmpty();
         Input.Words request = joins ? joined(words) : words;
         return new DialogCommand.Start(request.withAnalysis(request.analysis().withScript(script.name())), joins);
+    }
+
+    /** Registers words that stayed with a subject as a matter of their own, whatever they resemble. */
+    Command apart(String text) {
+        Input.Words words = message.words(message.reader().mask(text));
+        boolean asks = QuestionReader.hasFormOfQuestion(words.text())
+                && !new QuestionReader(situation, message).namesProblem(words.text());
+        return choice().faq()
+                .filter(faq -> asks)
+                .or(() -> choice().specific(words.text()))
+                .or(choice()::catchAll)
+                .map(script -> start(script, words))
+                .orElseGet(() -> new GeneralCommand.RequestPerson(words));
     }
 
     /** A chosen category counts at once if it is specific and begins another matter than the open dialog's. */
@@ -173,7 +182,7 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
     }
 
     /** Words that only name a subject (停车的事) start its script, if that asks what is wrong. */
-    Command unclear(Input.Words words) {
+    public Command unclear(Input.Words words) {
         List<Script> named = situation.scripts().ticketScripts().stream()
                 .filter(script -> script.head().about().stream().anyMatch(words.text()::contains))
                 .filter(script -> AnswerPatterns.isVague(words.text(), script) && !script.answersQuestions())
@@ -205,15 +214,7 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
         if (faq.isPresent() && faq.equals(situation.askingScript())) {
             return Optional.of(new DialogCommand.Answer(words));
         }
-        if (faq.isEmpty()) {
-            return Optional.of(report(words));
-        }
-        return situation
-                .openTicketWithin(SAME_ENQUIRY)
-                .filter(ticket ->
-                        entry.isEmpty() && ticket.script().equals(faq.get().name()))
-                .<Command>map(ticket -> new FollowUpCommand.AskAbout(ticket, "question", words))
-                .or(() -> faq.map(script -> question(script, question)));
+        return Optional.of(faq.map(script -> question(script, question)).orElseGet(() -> report(words)));
     }
 
     /** What the bot has taken for a report goes to the office as a question, with its first words. */

@@ -69,7 +69,9 @@ public record ScriptChoice(Scripts scripts, Understanding understanding) {
         return scripts.all().stream()
                 .filter(script ->
                         script.hasFewExamples() && script.head().events().isEmpty())
-                .filter(script -> script.head().examples().contains(words)
+                .filter(script -> script.head()
+                                .examples()
+                                .contains(understanding.analyses().names().unmask(words))
                         || (script.isNamedIn(words)
                                 && (script.asksForPlace() || !AnswerPatterns.describesProblem(words))))
                 .min(Comparator.comparingLong(script -> rank(script, words)));

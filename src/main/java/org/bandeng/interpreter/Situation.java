@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import lombok.With;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param tickets the sender's own, followed and assigned tickets, the one that they heard of last first
  * @param emergency the emergency that the sender has reported in the last hours, if its ticket is open
  * @param asked the question that the bot has just answered; empty after any other message
+ * @param latest with the tickets, it gives the {@link Subject}
  */
 public record Situation(
         Scripts scripts,
@@ -34,7 +36,8 @@ public record Situation(
         @With List<OpenQuestion> questions,
         List<KnownTicket> tickets,
         @Nullable Emergency emergency,
-        String asked) {
+        String asked,
+        Subject.@Nullable Latest latest) {
 
     public Situation {
         questions = List.copyOf(questions);
@@ -59,6 +62,33 @@ public record Situation(
 
         /** For this long, words that name no other matter are about the emergency. */
         public static final Duration SAME_TALK = Duration.ofHours(3);
+    }
+
+    /** Changes what the sender has written before, and the options of features, which they may repeat. */
+    public Situation withWordsChanged(UnaryOperator<String> change) {
+        UnaryOperator<KnownTicket> ofTicket = ticket -> ticket.withWords(change.apply(ticket.words()));
+        return new Situation(
+                scripts,
+                texts,
+                sender,
+                dialog,
+                questions.stream().map(question -> changed(question, change)).toList(),
+                tickets.stream().map(ofTicket).toList(),
+                emergency == null
+                        ? null
+                        : new Emergency(emergency.kind, ofTicket.apply(emergency.ticket), emergency.calledOff),
+                change.apply(asked),
+                latest);
+    }
+
+    private static OpenQuestion changed(OpenQuestion question, UnaryOperator<String> change) {
+        if (question instanceof OpenQuestion.OfConfirmation asked) {
+            return new OpenQuestion.OfConfirmation(
+                    asked.waiting().withWords(change.apply(asked.waiting().words())));
+        }
+        return question instanceof OpenQuestion.OfDialog asked
+                ? asked.withOpening(change.apply(asked.opening()))
+                : RecordTexts.change(question, change);
     }
 
     /** Returns the newest open question of a source. */

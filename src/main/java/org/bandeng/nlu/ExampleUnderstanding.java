@@ -170,6 +170,16 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public Optional<Faq.Entry> findFaqEntry(String words) {
+        // An office may answer for each of its estates, so its own entries are searched with the names.
+        String written = analyses().names().unmask(words);
+        return Optional.of(written)
+                .filter(named -> !named.equals(words))
+                .flatMap(this::searchFaq)
+                .filter(Faq.Entry::own)
+                .or(() -> searchFaq(words));
+    }
+
+    private Optional<Faq.Entry> searchFaq(String words) {
         return learned().answers().find(classifierInput(words), analyses());
     }
 
@@ -229,9 +239,18 @@ public final class ExampleUnderstanding implements Understanding {
     @Override
     public PlaceReading place(String words, PlaceDirectory directory, @Nullable Place within) {
         PlaceReader reader = placeReader(directory);
-        String text = analyses().once(reader, words, () -> reader.normalize(truncate(words)));
+        String text = analyses()
+                .once(
+                        reader,
+                        words,
+                        () -> reader.normalize(truncate(analyses().names().unmask(words))));
         Object input = within == null ? text : List.of(text, within.id());
         return analyses().once(directory, input, () -> reader.resolve(text, within));
+    }
+
+    @Override
+    public String mask(String words, PlaceDirectory directory) {
+        return placeReader(directory).replaceNames(words, analyses().names()::of);
     }
 
     @Override
@@ -264,8 +283,9 @@ public final class ExampleUnderstanding implements Understanding {
     @Override
     public Analysis understand(String words, PlaceDirectory directory, @Nullable Place within, LocalDateTime now) {
         String head = truncate(words);
-        Categorizer.Guesses guesses = guesses(words);
-        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words, analyses());
+        String masked = mask(words, directory);
+        Categorizer.Guesses guesses = guesses(masked);
+        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(masked, analyses());
         return new Analysis(
                 guesses.guesses(),
                 guesses.stage(),

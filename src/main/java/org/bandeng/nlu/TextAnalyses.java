@@ -23,6 +23,12 @@ public final class TextAnalyses {
     @SuppressWarnings("IdentityHashMapUsage") // Models and directories are too large to compare.
     private final Map<Object, Map<Object, Object>> results = new IdentityHashMap<>();
 
+    private final NameMask names = new NameMask();
+
+    public NameMask names() {
+        return names;
+    }
+
     public List<PersonalData.Found> personalData(String text) {
         return once(PersonalData.Found.class, text, () -> PersonalData.find(text));
     }

@@ -31,6 +31,9 @@ public interface Understanding {
      */
     Analysis understand(String words, PlaceDirectory directory, @Nullable Place within, LocalDateTime now);
 
+    /** Hides the directory's names of estates, streets and buildings. The turn's {@link NameMask} brings them back. */
+    String mask(String words, PlaceDirectory directory);
+
     /** Classifies the text, ignoring personal data and addresses. Returns all categories, the most probable first. */
     List<Analysis.Guess> categories(String words);
 

@@ -2,6 +2,7 @@ package org.bandeng.notification;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import lombok.With;
 import org.bandeng.data.Coded;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param context text that an answer may repeat, such as a title; for free text, the comment passed to the command
  * @param followUp whether only the next message can answer it
  * @param unclear the unclear answer that caused it to be repeated; null the first time
+ * @param category that of the problem which it is about, so that words of this kind are no new report; may be empty
  */
 public record ChatQuestion(
         String command,
@@ -23,7 +25,24 @@ public record ChatQuestion(
         @With List<Option> options,
         @With String context,
         boolean followUp,
-        @Nullable String unclear) {
+        @Nullable String unclear,
+        @With String category) {
+
+    public ChatQuestion {
+        // It is missing in questions that an earlier version stored.
+        category = Objects.requireNonNullElse(category, "");
+    }
+
+    public ChatQuestion(
+            String command,
+            long subject,
+            Type type,
+            List<Option> options,
+            String context,
+            boolean followUp,
+            @Nullable String unclear) {
+        this(command, subject, type, options, context, followUp, unclear, "");
+    }
 
     /** What counts as an answer. */
     public enum Type implements Coded {
@@ -36,7 +55,9 @@ public record ChatQuestion(
         /** Every message except emergencies and commands, until the command no longer replies. */
         STATEMENTS,
         /** Every message, until the command no longer replies. */
-        DICTATION
+        DICTATION,
+        /** Nothing, because it only tells something. Words reach its command while it is their subject. */
+        NONE
     }
     /**
      * A selectable answer.
@@ -68,11 +89,11 @@ public record ChatQuestion(
     }
 
     public ChatQuestion asFollowUp() {
-        return new ChatQuestion(command, subject, type, options, context, true, unclear);
+        return new ChatQuestion(command, subject, type, options, context, true, unclear, category);
     }
 
     public ChatQuestion askedAgainAfter(String words) {
-        return new ChatQuestion(command, subject, type, options, context, followUp, words);
+        return new ChatQuestion(command, subject, type, options, context, followUp, words, category);
     }
     /** Whether it stays open after an answer. */
     public boolean continuous() {
@@ -89,6 +110,6 @@ public record ChatQuestion(
         if (followUp) {
             return type == Type.TEXT ? Duration.ofMinutes(15) : Duration.ofHours(12);
         }
-        return Duration.ofDays(continuous() ? 365 : 30);
+        return Duration.ofDays(continuous() ? 365 : type == Type.NONE ? 8 : 30);
     }
 }

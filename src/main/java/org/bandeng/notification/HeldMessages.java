@@ -61,7 +61,7 @@ public class HeldMessages {
     private Flux<HeldMessage> find(String condition, SqlParameters parameters) {
         return sql.query(Row.class, """
                         select m.id, m.resident_id, r.open_id, m.author, m.notice, m.facts::text as facts, m.content, m.choices,
-                            m.media_id, m.ai_made, m.created_at, m.question is not null as has_question, d.unasked, d.urgent
+                            m.media_id, m.ai_made, m.created_at, coalesce(m.question ->> 'type' <> 'NONE', false) as has_question, d.unasked, d.urgent
                         from delivery d join message m on m.id = d.message_id join resident r on r.id = d.resident_id
                         where (m.content <> '' or m.media_id is not null) and %s
                         order by d.urgent desc, d.unasked, m.id limit %s""".formatted(condition, MOST), parameters)

@@ -74,7 +74,7 @@ public class NumberedMenus {
                         with last as (
                             select m.choices, d.numbered and m.question is null as numbered, coalesce(d.sent_at, m.created_at) as at
                             from message m left join delivery d on d.message_id = m.id
-                            where m.resident_id = $1 and (m.choices is not null or m.question is not null)
+                            where m.resident_id = $1 and (m.choices is not null or m.question ->> 'type' <> 'NONE')
                                 and coalesce(d.status, 'sent') in ('sending', 'sent', 'unconfirmed')
                             order by at desc, m.id desc limit 1)
                         select choices from last where numbered and not ($3 and starts_with(choices, 'rate:'))

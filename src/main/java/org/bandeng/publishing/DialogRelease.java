@@ -228,8 +228,11 @@ public record DialogRelease(
     }
 
     /** Returns whether a report names a problem of the office's list for today. */
-    public boolean cannotWait(String words, LocalDate day) {
-        return understanding.todayList().find(words, day).isPresent();
+    public boolean cannotWait(String words, PlaceDirectory directory, LocalDate day) {
+        return understanding
+                .todayList()
+                .find(understanding.mask(words, directory), day)
+                .isPresent();
     }
 
     /** The script that answers questions. */

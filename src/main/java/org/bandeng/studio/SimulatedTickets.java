@@ -17,6 +17,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.Triage;
+import org.bandeng.nlu.place.PlaceReader;
 import org.bandeng.nlu.privacy.ParkingReader;
 import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +87,7 @@ final class SimulatedTickets {
     void hear(String words) {
         KnownTicket ticket = state.ticket();
         if (ticket != null && ticket.urgent()) {
-            Triage triage = ticket.triage().after(words, new TextAnalyses());
+            Triage triage = ticket.triage().after(new PlaceReader(directory).withoutNames(words), new TextAnalyses());
             state = state.withTicket(ticket.withTriage(triage)
                     .withStaffOnly(EmergencyCards.of(release).isStaffOnly(triage)));
         }
@@ -129,7 +130,8 @@ final class SimulatedTickets {
                 false,
                 Triage.NONE,
                 false,
-                false);
+                false,
+                KnownTicket.LastWord.OURS);
         state = new State(ticket, known, now, false);
     }
 
@@ -221,9 +223,12 @@ final class SimulatedTickets {
                 0,
                 KnownTicket.Visit.NONE,
                 open.urgent(),
-                open.urgent() ? Triage.of(open.words(), new TextAnalyses()) : Triage.NONE,
+                open.urgent()
+                        ? Triage.of(new PlaceReader(directory).withoutNames(open.words()), new TextAnalyses())
+                        : Triage.NONE,
                 false,
-                open.today());
+                open.today(),
+                KnownTicket.LastWord.THEIRS);
         Map<String, String> variables = Map.of(
                 "ticket.office",
                 place == null

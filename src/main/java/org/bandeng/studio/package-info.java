@@ -9,6 +9,7 @@
             "conversation",
             "conversation :: answer",
             "conversation :: command",
+            "conversation :: correction",
             "conversation :: emergency",
             "conversation :: handler",
             "conversation :: history",

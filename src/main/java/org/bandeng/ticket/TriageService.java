@@ -6,11 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.MessageText;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.emergency.CardAdvice;
 import org.bandeng.conversation.emergency.EmergencyCards;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.Triage;
+import org.bandeng.nlu.place.PlaceReader;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
 import org.springframework.stereotype.Service;
@@ -37,6 +39,7 @@ public class TriageService {
     private final TicketRepository tickets;
     private final Transcript messages;
     private final PublishedDialogs dialogs;
+    private final PlaceRepository places;
 
     /** What the reporter's page shows of an open emergency. */
     public record Card(String standingLine, String call, boolean staffOnly) {}
@@ -60,6 +63,9 @@ public class TriageService {
                 .startWith(alarm.words())
                 .concatWithValues(latestWords)
                 .collectList()
+                .zipWhen(texts -> places.directory(), (texts, directory) -> texts.stream()
+                        .map(new PlaceReader(directory)::withoutNames)
+                        .toList())
                 // The classifiers must not hold up the database's thread.
                 .publishOn(Schedulers.boundedElastic())
                 .map(this::classify);

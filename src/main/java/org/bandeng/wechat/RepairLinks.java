@@ -2,6 +2,7 @@ package org.bandeng.wechat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,7 +15,7 @@ import org.bandeng.wechat.webhook.PassiveReply;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes the repairs under a receipt tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
+ * Makes the repairs under a receipt, and the offer of 另一件事, tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
  *
  * <p>A tap arrives as a text with the link's id in {@code bizmsgmenuid}. WeChat does not document such links.
  */
@@ -40,14 +41,21 @@ public class RepairLinks {
                 .map(repair -> repair.caption(texts))
                 .filter(SAFE.asMatchPredicate())
                 .collect(Collectors.toSet());
-        if (captions.stream().noneMatch(text::contains)) {
+        Optional<String> apart = texts.words(Repair.OTHER_MATTER).words().stream()
+                .findFirst()
+                .filter(words -> SAFE.matcher(words).matches() && text.contains("“" + words + "”"));
+        if (apart.isEmpty() && captions.stream().noneMatch(text::contains)) {
             return text;
         }
         String id = ticketIn(text);
         String linked = Stream.of(text.split("\n", -1))
                 .map(line -> {
                     List<String> words = List.of(line.split(Repair.SEPARATOR, -1));
-                    return captions.containsAll(words) ? links(words, id) : line;
+                    return captions.containsAll(words)
+                            ? links(words, id)
+                            : apart.map(quoted ->
+                                            line.replace("“" + quoted + "”", "“" + links(List.of(quoted), id) + "”"))
+                                    .orElse(line);
                 })
                 .collect(Collectors.joining("\n"));
         return linked.getBytes(StandardCharsets.UTF_8).length <= PassiveReply.MAX_BYTES ? linked : text;

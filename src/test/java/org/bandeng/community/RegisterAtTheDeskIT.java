@@ -98,6 +98,17 @@ class RegisterAtTheDeskIT extends EmptyOffice {
     }
 
     @Test
+    void anOwnersExcuseReachesStaffAndOpensNoTicket() throws Exception {
+        TestResident owner = askedOwner("听雨苑", "宁A70325");
+
+        assertThat(List.of("我喝酒了开不了车", "钥匙被我老婆带走了"))
+                .allSatisfy(excuse -> assertThat(owner.says(excuse)).contains("谢谢您回话"));
+
+        assertThat(program.rows("select note from ticket_event").toString()).contains("尾号 325 的车主回话：我喝酒了开不了车");
+        assertThat(owner.says("楼道灯坏了")).contains("登记好了");
+    }
+
+    @Test
     void anAskedOwnerCanStillReport() throws Exception {
         assertThat(askedOwner("枕流苑", "宁A70322").says("枕流苑1栋楼下我的车被别的车堵住了挪不了"))
                 .contains("编号")

@@ -12,6 +12,7 @@ import org.bandeng.activity.Activity;
 import org.bandeng.activity.ActivityNotices;
 import org.bandeng.activity.ActivityRepository;
 import org.bandeng.activity.ActivityService;
+import org.bandeng.chinese.SharedCharacters;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
@@ -30,6 +31,9 @@ class ActivityCommands implements ChatFeature {
 
     private static final String CANCEL = "activity-cancel";
 
+    /** What any question for the list may say. */
+    private static final String ANY_ACTIVITY = "社区里最近期这个月周末今天现在附有没些新活动安排报名参加看查值班表轮施工程";
+
     private final ActivityService service;
     private final ActivityRepository activities;
     private final ActivityNotices notices;
@@ -41,13 +45,16 @@ class ActivityCommands implements ChatFeature {
         return List.of(
                 ChatCommand.learned(
                         "activity-list",
-                        (arguments, context) -> list(context, activity -> activity.kind() != Activity.Kind.WORKS)),
+                        (arguments, context) ->
+                                list(arguments, context, activity -> activity.kind() != Activity.Kind.WORKS)),
                 ChatCommand.learned(
                         "duty-list",
-                        (arguments, context) -> list(context, activity -> activity.kind() == Activity.Kind.DUTY)),
+                        (arguments, context) ->
+                                list(arguments, context, activity -> activity.kind() == Activity.Kind.DUTY)),
                 ChatCommand.learned(
                         "works-list",
-                        (arguments, context) -> list(context, activity -> activity.kind() == Activity.Kind.WORKS)),
+                        (arguments, context) ->
+                                list(arguments, context, activity -> activity.kind() == Activity.Kind.WORKS)),
                 ChatCommand.of("activity", (arguments, context) -> activities
                         .find(arguments.option())
                         .filter(activity -> activity.isOpen() && context.livesAt(activity.placeId()))
@@ -86,12 +93,13 @@ class ActivityCommands implements ChatFeature {
                                 .thenReturn(Notice.of("activity-rated").with("count", arguments.option())))));
     }
 
-    private Mono<Notice> list(MessageContext context, Predicate<Activity> wanted) {
+    /** Not all that the office plans is entered here, so a question for something else goes to staff. */
+    private Mono<Notice> list(Arguments question, MessageContext context, Predicate<Activity> wanted) {
         return activities
                 .open()
                 .filter(wanted)
                 .collectList()
-                .filter(all -> !context.isInDialog())
+                .filter(all -> !context.isInDialog() && isKnown(question.words(), all, context))
                 .map(all -> {
                     List<Activity> near = all.stream()
                             .filter(activity -> context.livesAt(activity.placeId()))
@@ -104,6 +112,15 @@ class ActivityCommands implements ChatFeature {
                         default -> Notice.of("activity-list").asking(choice("activity", near));
                     };
                 });
+    }
+
+    private static boolean isKnown(String question, List<Activity> all, MessageContext context) {
+        String particular = question.replaceAll("[" + ANY_ACTIVITY + "]", " ");
+        return !context.asksForMoreThan(question, ANY_ACTIVITY)
+                || all.stream()
+                        .anyMatch(activity ->
+                                SharedCharacters.sharedWords(particular, activity.title() + activity.description())
+                                        > 0);
     }
 
     private Mono<Notice> showScanned(Arguments arguments, MessageContext context) {

@@ -14,6 +14,7 @@ import org.bandeng.activity.ActivityRepository;
 import org.bandeng.activity.ActivityService;
 import org.bandeng.activity.DutyService;
 import org.bandeng.activity.WorksService;
+import org.bandeng.conversation.history.Remarks;
 import org.bandeng.data.ValidationException;
 import org.bandeng.notification.broadcast.Invitations;
 import org.bandeng.ticket.PlannedTicketService;
@@ -56,6 +57,7 @@ class ActivityController {
     private final Invitations invitations;
     private final PublicAddress address;
     private final Times times;
+    private final Remarks remarks;
 
     @ModelAttribute("activity")
     Mono<Activity> activity(@PathVariable long id, Form form, HttpMethod method) {
@@ -75,6 +77,7 @@ class ActivityController {
                 .addAttribute("publicAddress", address.get().orElse(null))
                 .addAttribute("signUps", activities.signUps(activity.id()).filter(each -> own))
                 .addAttribute("shifts", duties.shifts(activity).filter(each -> own))
+                .addAttribute("remarks", remarks.about(activity.subject()).filter(each -> own))
                 .addAttribute("topic", Mono.justOrEmpty(activity.topicId()).flatMap(topics::find))
                 .addAttribute("reports", reports(activity, form));
         return "activity/activity";

@@ -9,6 +9,7 @@ import org.bandeng.activity.Announcements;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
+import org.bandeng.conversation.history.Remarks;
 import org.bandeng.data.ValidationException;
 import org.bandeng.notification.AccountChannels;
 import org.bandeng.ui.Form;
@@ -19,6 +20,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Sends, lists and stops plain announcements. */
@@ -33,11 +35,20 @@ class AnnouncementController {
     private final Announcements announcements;
     private final PlaceRepository places;
     private final AccountChannels account;
+    private final Remarks remarks;
 
     @GetMapping
     String page(Form form, Model model) {
+        Flux<Announcements.Reach> latest =
+                announcements.latest(form.user().id(), form.scope()).cache();
         model.addAttribute("where", places.directory().map(directory -> new PlaceChoice(form, directory, null)))
-                .addAttribute("latest", announcements.latest(form.user().id(), form.scope()))
+                .addAttribute("latest", latest)
+                .addAttribute(
+                        "remarks",
+                        latest.concatMap(reach -> remarks.about(
+                                                reach.announcement().subject())
+                                        .collectList())
+                                .collectList())
                 .addAttribute("lifetimes", DAYS)
                 .addAttribute("onlyReplies", account.onlyReplies());
         return "activity/announcements";

@@ -58,7 +58,7 @@ public final class AnswerChoice {
         Variables variables = context.variables(office);
         return context.reader()
                 .understanding()
-                .findFaqEntry(question)
+                .findFaqEntry(context.reader().mask(question))
                 .flatMap(found ->
                         found.own() ? Optional.of(found) : new PackagedAnswers(office.facts()).fit(found, question))
                 .flatMap(found -> DialogRelease.filled(found, variables));

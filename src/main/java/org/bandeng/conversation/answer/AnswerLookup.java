@@ -191,6 +191,9 @@ public class AnswerLookup {
         if (command instanceof GeneralCommand.Ask ask) {
             return Optional.of(ask.question().text());
         }
+        if (command instanceof GeneralCommand.AnswerIfKnown ask) {
+            return Optional.of(ask.question());
+        }
         if (command instanceof DialogCommand.Answer answer) {
             return plan.situation()
                     .askingScript()

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.notification.Notice;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -81,6 +82,16 @@ public record ChatCommand(String name, @Nullable Reader reader, Set<Flag> flags,
      */
     public static ChatCommand learned(String name, Action action, Flag... flags) {
         return new ChatCommand(name, null, with(Flag.SPOKEN, flags), action);
+    }
+
+    /** Creates the command that answers a question from the message which asked {@code command}, while that is the subject. */
+    public static ChatCommand forQuestions(String command, Action action) {
+        return of(command + GeneralCommand.Feature.QUESTION, action, Flag.SPOKEN);
+    }
+
+    /** Creates the command for all other words that stay with that message. The comment is its question's context. */
+    public static ChatCommand forNotes(String command, Action action, Flag... flags) {
+        return new ChatCommand(command + GeneralCommand.Feature.NOTE, null, with(Flag.SPOKEN, flags), action);
     }
 
     /** Creates a command for a text that needs no model, such as a code. */

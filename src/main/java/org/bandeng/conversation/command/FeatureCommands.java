@@ -52,7 +52,7 @@ public class FeatureCommands {
                 .map(name -> new GeneralCommand.Feature(
                         name, GeneralCommand.Feature.Trigger.PHRASE, 0, message.text(), "", ""));
         return exact.concatWith(byPhrase)
-                .concatWith(byAlias(alias -> alias.ofText(message.text(), context))
+                .concatWith(byAlias(alias -> alias.ofText(message.written(), context))
                         .filter(command -> message.alarm().isEmpty() || onlyNamesItsSubject(command, message)))
                 .collectList();
     }

@@ -8,6 +8,7 @@ import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.handler.CommandHandler;
 import org.bandeng.conversation.handler.CommandHandlers;
 import org.bandeng.dialog.ReplyPart;
+import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -46,8 +47,9 @@ public class FeatureHandlers implements CommandHandlers {
 
     /** Runs a line that a script has built, if it is an exact command. No model reads it. */
     public Mono<TurnResult> handleLine(String line, MessageContext context) {
-        return commands.recognize(context.read(line, ""), context)
-                .flatMapIterable(exact -> exact)
+        Message message = context.read(line, "");
+        return commands.recognize(message, context)
+                .flatMapIterable(message::unmasked)
                 .cast(GeneralCommand.Feature.class)
                 .concatMap(command -> run(command, context))
                 .next();

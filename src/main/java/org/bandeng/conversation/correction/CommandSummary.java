@@ -2,6 +2,7 @@ package org.bandeng.conversation.correction;
 
 import static java.util.Map.entry;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,7 @@ public record CommandSummary(
             entry(EmergencyCommand.AllClear.class, Verb.ALL_CLEAR),
             entry(GeneralCommand.Ask.class, Verb.ASK),
             entry(GeneralCommand.AnswerQuestions.class, Verb.ASK),
+            entry(GeneralCommand.AnswerIfKnown.class, Verb.ASK),
             entry(GeneralCommand.SetHome.class, Verb.SET_HOME),
             entry(GeneralCommand.SetContact.class, Verb.SET_CONTACT),
             entry(GeneralCommand.RequestPerson.class, Verb.REQUEST_PERSON),
@@ -87,6 +89,9 @@ public record CommandSummary(
             entry(GeneralCommand.Feature.class, Verb.FEATURE),
             entry(GeneralCommand.Outage.class, Verb.FEATURE),
             entry(GeneralCommand.AnswerFeature.class, Verb.ANSWER));
+
+    /** Marks words that stayed with their subject and might be another matter. */
+    static final CommandSummary OTHER_MATTER = new CommandSummary(Verb.START, "other-matter", "", "", true);
 
     public CommandSummary {
         // The stored form leaves out what is empty.
@@ -199,8 +204,13 @@ public record CommandSummary(
         return verb == Verb.START && !opensReport() ? "" : verb.title();
     }
 
+    @JsonIgnore
+    public boolean isOtherMatter() {
+        return equals(OTHER_MATTER);
+    }
+
     boolean opensReport() {
-        return label("").isReport();
+        return !isOtherMatter() && label("").isReport();
     }
 
     /** Returns the label for a whole message. */

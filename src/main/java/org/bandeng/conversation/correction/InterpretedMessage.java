@@ -34,6 +34,11 @@ public record InterpretedMessage(
         return !text.isBlank() && at.plus(CORRECTABLE).isAfter(now);
     }
 
+    /** Returns whether the words stayed with their subject in doubt, and staff have not said what they meant. */
+    public boolean mayBeOtherMatter() {
+        return corrections.isEmpty() && interpretation.commands().stream().anyMatch(CommandSummary::isOtherMatter);
+    }
+
     /** Returns whether staff have carried out the command with this code. */
     public boolean isCorrectedTo(String code) {
         return corrections.stream().anyMatch(done -> done.code().equals(code));

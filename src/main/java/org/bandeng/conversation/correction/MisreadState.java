@@ -3,6 +3,7 @@ package org.bandeng.conversation.correction;
 import java.util.List;
 import java.util.Objects;
 import org.bandeng.conversation.state.StoredConversation;
+import org.bandeng.conversation.state.StoredSubject;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
@@ -24,6 +25,7 @@ public record MisreadState(InterpretedMessage message, String text) {
         }
         List<Input.Words> queued =
                 dialogs.queued().stream().filter(words -> !isPart(words)).toList();
+        StoredSubject subject = state.subject();
         Confirmation asked = state.confirmation();
         boolean obsolete =
                 asked != null && asked.messageId() == message.id() && asked.kind() != Confirmation.Kind.DANGER;
@@ -33,7 +35,8 @@ public record MisreadState(InterpretedMessage message, String text) {
                         Objects.requireNonNullElse(state.askedAt(), message.at()),
                         state.shown(),
                         state.question())
-                .withConfirmation(obsolete ? null : asked);
+                .withConfirmation(obsolete ? null : asked)
+                .withSubject(subject != null && subject.otherMatter().equals(text) ? null : subject);
     }
 
     private boolean isBegunByMessage(@Nullable DialogFrame frame) {

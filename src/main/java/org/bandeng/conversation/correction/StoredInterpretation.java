@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bandeng.conversation.Plan;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.TurnSituation;
@@ -34,7 +35,10 @@ public record StoredInterpretation(List<CommandSummary> commands, boolean exact,
     /** Describes the decision of a plan that was carried out. */
     public static StoredInterpretation of(Plan plan, Decision decision) {
         return new StoredInterpretation(
-                CommandSummary.of(decision, plan.situation().scripts()),
+                Stream.concat(
+                                CommandSummary.of(decision, plan.situation().scripts()).stream(),
+                                Stream.of(CommandSummary.OTHER_MATTER).filter(any -> plan.offersOtherMatter(decision)))
+                        .toList(),
                 isExact(plan, decision),
                 TurnSituations.outline(plan.situation()));
     }

@@ -30,6 +30,11 @@ import org.bandeng.nlu.danger.Triage;
  */
 public record EmergencyReplies(Situation situation, String words, MessageContext context) {
 
+    public EmergencyReplies {
+        situation = context.reader().mask(situation);
+        words = context.reader().mask(words);
+    }
+
     /** For a turn that ran no command. */
     public TurnResult applyTo(TurnResult result) {
         return applyTo(result, new Decision.Execute(List.of()));
@@ -57,7 +62,7 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
                                 Line.FIRST_ADVICE,
                                 Triage.NONE,
                                 raise.triage(),
-                                raise.words().text())
+                                context.reader().mask(raise.words().text()))
                         .whole());
     }
 

@@ -11,6 +11,7 @@ import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.correction.StoredInterpretation;
 import org.bandeng.conversation.emergency.EmergencyReplies;
 import org.bandeng.conversation.reply.RepeatedQuestions;
+import org.bandeng.conversation.reply.SubjectReplies;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ReplyPart;
@@ -48,9 +49,11 @@ public class CommandExecutor {
         MessageContext context = given.with(before.withConfirmation(null))
                 .withUnderstood(new MessageContext.Understood(plan.text(), plan.notes(), plan.answers()));
         EmergencyReplies cards = new EmergencyReplies(plan.situation(), plan.text(), context);
+        SubjectReplies subjects = new SubjectReplies(plan, before.subject(), clock.instant());
         return Flux.fromIterable(plan.decisions())
                 .concatMap(decision -> execute(decision, plan.situation(), context)
                         .map(result -> withAdvice(result, decision, plan, context))
+                        .map(result -> subjects.applyTo(result, decision))
                         .map(result -> RepeatedQuestions.reword(result, given, decision.commands()))
                         .map(result -> cards.applyTo(result, decision))
                         .map(result -> result.withInterpretation(StoredInterpretation.of(plan, decision))))

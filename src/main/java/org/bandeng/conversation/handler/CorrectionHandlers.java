@@ -14,6 +14,7 @@ import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.command.CorrectionCommand;
+import org.bandeng.interpreter.command.Repair;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -61,11 +62,15 @@ public class CorrectionHandlers implements CommandHandlers {
                 .mapToObj(i -> (i + 1) + ". " + tickets.get(i).choice(texts).name())
                 .collect(Collectors.joining("\n"));
         KnownTicket first = tickets.get(0);
+        boolean unplaced = command.repair() == Repair.PLACE
+                && (first.place().isEmpty() || first.isEnquiry(context.release().scripts()));
         ReplyPart question = texts.part(
                 ReplyPart.Kind.QUESTION,
                 tickets.size() > 1
                         ? "repair-which"
-                        : "repair-" + command.repair().code() + "-ask",
+                        : unplaced
+                                ? "repair-place-missing"
+                                : "repair-" + command.repair().code() + "-ask",
                 Map.of("list", list, "ticket.number", first.number(), "ticket.title", first.title()));
         return Mono.just(TurnResult.of(
                 question,

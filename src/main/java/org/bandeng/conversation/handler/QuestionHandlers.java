@@ -20,6 +20,7 @@ import org.bandeng.dialog.OpenReport;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.AskedQuestion;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.GeneralCommand.AnswerQuestions;
 import org.bandeng.knowledge.Enquiry;
 import org.bandeng.knowledge.FoundAnswer;
@@ -40,8 +41,16 @@ public class QuestionHandlers implements CommandHandlers {
 
     @Override
     public List<CommandHandler<?>> handlers() {
-        return List.of(CommandHandler.of(
-                AnswerQuestions.class, (command, context) -> answer(command, context.withoutSideQuestion())));
+        return List.of(
+                CommandHandler.of(
+                        AnswerQuestions.class, (command, context) -> answer(command, context.withoutSideQuestion())),
+                CommandHandler.of(GeneralCommand.AnswerIfKnown.class, this::answerIfKnown));
+    }
+
+    private Mono<TurnResult> answerIfKnown(GeneralCommand.AnswerIfKnown command, MessageContext context) {
+        AskedQuestion question = new AskedQuestion(command.question(), AskedQuestion.Topic.GENERAL);
+        return Mono.justOrEmpty(answerTo(question, new AnswerQuestions(List.of(question), "", ""), context))
+                .flatMap(answer -> dialogs.say(context, answer));
     }
 
     private Mono<TurnResult> answer(AnswerQuestions command, MessageContext context) {

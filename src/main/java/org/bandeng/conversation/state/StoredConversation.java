@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param confirmation the guess that the resident was just asked about; null if there is none
  * @param answers the answers that the resident has got lately; null if there are none
  * @param lastQuestion the hash code of the question with which the last reply ended; null if it asked nothing
+ * @param subject what the last message was about; null if it had no subject
  */
 public record StoredConversation(
         int version,
@@ -36,7 +37,8 @@ public record StoredConversation(
         @With @Nullable Emergency emergency,
         @With @Nullable Confirmation confirmation,
         @With @Nullable GivenAnswers answers,
-        @With @Nullable Integer lastQuestion) {
+        @With @Nullable Integer lastQuestion,
+        @With @Nullable StoredSubject subject) {
 
     /**
      * An emergency that a resident reported.
@@ -74,7 +76,7 @@ public record StoredConversation(
 
     /** The state without any open dialog. */
     public static final StoredConversation EMPTY = new StoredConversation(
-            VERSION, ConversationState.EMPTY, 0, null, null, List.of(), "", null, null, null, null);
+            VERSION, ConversationState.EMPTY, 0, null, null, List.of(), "", null, null, null, null, null);
 
     public StoredConversation {
         shown = List.copyOf(shown);
@@ -89,7 +91,8 @@ public record StoredConversation(
                 && emergency == null
                 && confirmation == null
                 && answers == null
-                && lastQuestion == null;
+                && lastQuestion == null
+                && subject == null;
     }
 
     /** Returns the answers that the resident still has in sight. */
@@ -117,7 +120,8 @@ public record StoredConversation(
                 emergency,
                 confirmation,
                 answers != null && answers.isRecent(now) ? answers : null,
-                lastQuestion);
+                lastQuestion,
+                subject);
     }
 
     /** Returns the state with the emergency of a ticket, which may have been lost or have grown old. */

@@ -24,6 +24,9 @@ import org.bandeng.dialog.YesNo;
 public record ChoiceSlot(Map<String, Option> options) implements SlotType {
 
     private static final Pattern NEGATION = Pattern.compile("(不是|并非|不在|没在|没有|不要|不属于|不算)$");
+    /** So short a word is in an estate's name only by chance: nothing is loose in 松苑. */
+    private static final int SHORT_WORD = 2;
+
     private static final List<String> CATCH_ALL_KEYS = List.of("other", "unknown", "unsure");
 
     public ChoiceSlot {
@@ -122,8 +125,12 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
     @Override
     public Optional<Answer> extractMentioned(Input.Words words) {
         String plain = AnswerPatterns.normalize(words.text());
+        String outsideName = words.analysis().place().withoutEstateIn(plain);
         return uniqueMatch(String::equals, plain)
-                .or(() -> uniqueMatch((name, said) -> mentions(said, name) && isDistinctive(name), plain))
+                .or(() -> uniqueMatch(
+                        (name, said) ->
+                                mentions(name.length() <= SHORT_WORD ? outsideName : said, name) && isDistinctive(name),
+                        plain))
                 .filter(key -> !CATCH_ALL_KEYS.contains(key))
                 .map(this::answer);
     }

@@ -1,5 +1,6 @@
 package org.bandeng.dialog.slot;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -53,7 +54,11 @@ public record PlaceSlot(boolean home) implements SlotType {
     private static final Pattern ALL =
             Pattern.compile("(?:这?[两三几][个栋]?(?:单元|楼)?|俩|全)?都(?!不[是对在知清晓记像]|没有[啊呀呢。]?$|没坏|错|行|可以).{1,4}");
 
+    private static final Pattern CLAUSE_END = Pattern.compile("[，,。！!？?；;\\n]+");
+
     private static final int SHORTEST = 2;
+    private static final int LONGEST_NAME = 10;
+    private static final int LONGEST_DESCRIPTION = 20;
 
     /** 不知道哪个门 says nothing, but 不知道几单元，最西边 does. */
     private static final int LONGEST_REFUSAL = 7;
@@ -116,7 +121,7 @@ public record PlaceSlot(boolean home) implements SlotType {
         return match.isAmbiguous() && !match.places().equals(moment.offered())
                 ? new SlotMatch.Several(match.places())
                 : match.isAmbiguous()
-                        ? new SlotMatch.Filled(withDescription(Answer.NOTHING, words.text()), "原话")
+                        ? new SlotMatch.Filled(withDescription(Answer.NOTHING, description(words.text())), "原话")
                         : unknown(words, moment);
     }
 
@@ -137,13 +142,32 @@ public record PlaceSlot(boolean home) implements SlotType {
                 && !words.analysis().place().named()) {
             return SlotMatch.NONE;
         }
-        return coarse
-                        || moment.tries() + 1 >= TRIES
-                        || SOMEWHERE
-                                .matcher(AnswerPatterns.normalize(words.text()))
-                                .find()
-                ? new SlotMatch.Filled(withDescription(moment.coarse(), words.text()), "原话")
+        String described = description(words.text());
+        if (described.isEmpty()) {
+            return coarse
+                    ? new SlotMatch.Filled(moment.coarse(), "原话")
+                    : moment.tries() + 1 < TRIES ? SlotMatch.NONE : SlotMatch.SKIPPED;
+        }
+        return coarse || moment.tries() + 1 >= TRIES || isSomewhere(described)
+                ? new SlotMatch.Filled(withDescription(moment.coarse(), described), "原话")
                 : SlotMatch.NONE;
+    }
+
+    /** Returns the clauses that say where, or a few words that may be a name. A sentence is never stored as a place. */
+    public static String description(String words) {
+        List<String> clauses = CLAUSE_END.splitAsStream(words).toList();
+        List<String> where = clauses.stream()
+                .filter(clause -> clause.length() <= LONGEST_DESCRIPTION
+                        && (isSomewhere(clause) || AnswerPatterns.isUnknown(clause)))
+                .toList();
+        if (where.stream().noneMatch(PlaceSlot::isSomewhere)) {
+            return clauses.size() == 1 && words.length() <= LONGEST_NAME ? words : "";
+        }
+        return where.size() == clauses.size() ? words : String.join("，", where);
+    }
+
+    public static boolean isSomewhere(String words) {
+        return SOMEWHERE.matcher(AnswerPatterns.normalize(words)).find();
     }
 
     /** Whether the text is never stored as a place, however often it is sent: 是, 2, 我不知道. */

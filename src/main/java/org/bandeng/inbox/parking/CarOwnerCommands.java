@@ -3,6 +3,7 @@ package org.bandeng.inbox.parking;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.MessageContext;
@@ -43,18 +44,23 @@ class CarOwnerCommands implements ChatFeature {
     /** It stays open, because 挪好了 follows 马上来. It holds ticket and plate itself, because a call replaces the request. */
     static ChatQuestion question(MoveRequest request) {
         return ChatQuestion.of(ChatQuestion.Type.STATEMENTS, ANSWER, request.id())
-                .withContext(request.ticket().value() + " " + request.endOfPlate());
+                .withContext(request.ticket().value() + " " + request.endOfPlate())
+                .withCategory("parking");
     }
 
     @Override
     public List<ChatCommand> commands() {
-        return List.of(ChatCommand.of(ANSWER, this::answer));
+        return List.of(
+                ChatCommand.of(ANSWER, (said, context) -> answer(OwnerAnswer.in(said.words(), texts), said, context)),
+                ChatCommand.forNotes(
+                        ANSWER,
+                        (said, context) -> answer(Optional.of(new OwnerAnswer(said.words(), "")), said, context)));
     }
 
     /** A tap has no comment, so only the stored question can name a ticket. */
-    private Mono<Notice> answer(ChatCommand.Arguments arguments, MessageContext context) {
+    private Mono<Notice> answer(Optional<OwnerAnswer> given, ChatCommand.Arguments arguments, MessageContext context) {
         String[] car = arguments.comment().split(" ", 2);
-        return Mono.justOrEmpty(OwnerAnswer.in(arguments.words(), texts))
+        return Mono.justOrEmpty(given)
                 .filter(answer -> car.length == 2)
                 .filterWhen(answer -> wasAskedLately(context.sender(), arguments.number()))
                 .filterWhen(answer -> hasNoEmergency(context.sender()))

@@ -16,6 +16,7 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.history.Remarks;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.conversation.state.OpenDialogs;
 import org.bandeng.data.ValidationException;
@@ -80,6 +81,7 @@ public class ConversationController {
     private final TicketFormatter formatter;
     private final Times times;
     private final NoteRepository notes;
+    private final Remarks remarks;
     private final PhoneContacts contacts;
     private final RegisterLookup register;
     private final PlaceRepository places;
@@ -131,7 +133,9 @@ public class ConversationController {
                                 .filter(answer ->
                                         ticket != null || !answer.content().matches("(?s).*\\{(?:ticket|due).*"))
                                 .map(answer -> answer.filled(facts)));
-        return notes.markRead(resident.id(), user.id()).then(addThread(user, resident, model));
+        return notes.markRead(resident.id(), user.id())
+                .then(remarks.markRead(resident.id(), user.id()))
+                .then(addThread(user, resident, model));
     }
 
     /**

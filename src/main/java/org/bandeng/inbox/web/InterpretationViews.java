@@ -40,13 +40,15 @@ class InterpretationViews {
      *
      * @param corrected the latest correction, if there is one
      * @param openedTicket the number of the open ticket that a wrong reading led to; may be empty
+     * @param splittable whether the words might be another matter, and have no ticket of their own yet
      */
     record View(
             List<CommandSummary> understood,
             List<CommandSummary> corrected,
             boolean learned,
             boolean correctable,
-            String openedTicket) {}
+            String openedTicket,
+            boolean splittable) {}
 
     /** Returns the views by message id. */
     Mono<Map<Long, View>> of(
@@ -58,10 +60,10 @@ class InterpretationViews {
         return corrections.messages(resident, ids).collectList().flatMap(messages -> {
             Mono<Set<String>> hidden =
                     visibility.scope().isEverywhere() ? Mono.just(Set.of()) : hiddenTickets(user, messages);
-            Flux<Ticket> own =
-                    messages.stream().allMatch(message -> message.corrections().isEmpty())
-                            ? Flux.empty()
-                            : tickets.reportedBy(resident, TICKETS);
+            Flux<Ticket> own = messages.stream()
+                            .allMatch(message -> message.corrections().isEmpty() && !message.mayBeOtherMatter())
+                    ? Flux.empty()
+                    : tickets.reportedBy(resident, TICKETS);
             return hidden.zipWith(
                     own.filter(ticket -> ticket.status().isOpen() && visibility.covers(ticket))
                             .collectList(),
@@ -87,7 +89,9 @@ class InterpretationViews {
     private View view(StaffUser user, InterpretedMessage message, Set<String> hidden, List<Ticket> open) {
         Predicate<CommandSummary> visible = command -> !hidden.contains(command.ticket());
         return new View(
-                message.interpretation().commands().stream().filter(visible).toList(),
+                message.interpretation().commands().stream()
+                        .filter(visible.and(command -> !command.isOtherMatter()))
+                        .toList(),
                 message.corrections().stream()
                         .skip(Math.max(0, message.corrections().size() - 1))
                         .filter(visible)
@@ -98,6 +102,8 @@ class InterpretationViews {
                         .filter(ticket -> message.hasOpened(ticket.id().value(), ticket.words(), ticket.openedAt()))
                         .min(Comparator.comparing(Ticket::openedAt))
                         .map(ticket -> ticket.number().toString())
-                        .orElse(""));
+                        .orElse(""),
+                message.mayBeOtherMatter()
+                        && open.stream().noneMatch(ticket -> ticket.words().startsWith(message.text())));
     }
 }

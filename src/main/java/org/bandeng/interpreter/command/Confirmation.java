@@ -20,7 +20,7 @@ import org.bandeng.interpreter.policy.CommandPolicy;
 public record Confirmation(
         Kind kind,
         @With List<String> tickets,
-        String words,
+        @With String words,
         @With long messageId,
         String detail) {
 

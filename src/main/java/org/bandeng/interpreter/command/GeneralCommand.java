@@ -34,6 +34,14 @@ public sealed interface GeneralCommand extends Command {
         }
     }
 
+    /** Answers a question from the office's knowledge, and declines if that has no answer. */
+    record AnswerIfKnown(String question) implements GeneralCommand {
+        @Override
+        public boolean mayDecline() {
+            return true;
+        }
+    }
+
     /**
      * Gives the sender's address.
      *
@@ -152,6 +160,12 @@ public sealed interface GeneralCommand extends Command {
 
         /** The command for a sender who says that their last words were no answer, so that those are read again. */
         public static final String NOT_MEANT = "answer-not-meant";
+
+        /** Ends the name of the command that answers a question from the feature's last message, and otherwise declines. */
+        public static final String QUESTION = "-question";
+
+        /** Ends the name of the command that takes the words which stay with the feature's last message. */
+        public static final String NOTE = "-note";
 
         /** How the sender has asked for it. */
         public enum Trigger {

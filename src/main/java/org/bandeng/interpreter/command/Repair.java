@@ -18,6 +18,9 @@ public enum Repair implements Coded {
     TODAY,
     CATEGORY;
 
+    /** Names the notice with the words that register an addition as a matter of its own. */
+    public static final String OTHER_MATTER = "other-matter";
+
     /** Stands between the repairs in a receipt. */
     public static final String SEPARATOR = " · ";
 

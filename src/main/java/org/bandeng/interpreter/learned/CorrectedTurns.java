@@ -89,7 +89,7 @@ public final class CorrectedTurns {
 
     /** An emergency comes first and counts in every situation, so that no other correction can take it back. */
     private Stream<Example> nearest(Situation situation, Message message) {
-        Wording wording = Wording.of(message.text());
+        Wording wording = Wording.of(message.written());
         Context context = Context.of(TurnSituations.outline(situation));
         return examples.stream()
                 .filter(example -> example.isAlarm() || example.fits(context))

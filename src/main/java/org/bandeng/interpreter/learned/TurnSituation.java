@@ -122,7 +122,8 @@ public record TurnSituation(
                                 .findFirst()
                                 .map(ticket -> new Situation.Emergency(open.kind(), ticket, open.calledOff()))
                                 .orElse(null),
-                orEmpty(asked));
+                orEmpty(asked),
+                null);
     }
 
     private static KnownTicket known(Ticket ticket, Scripts scripts, MessageReader reader) {
@@ -157,7 +158,8 @@ public record TurnSituation(
                         ? Triage.of(orEmpty(ticket.words()), new TextAnalyses())
                         : Triage.NONE,
                 false,
-                false);
+                false,
+                ticket.survey() ? KnownTicket.LastWord.OURS : KnownTicket.LastWord.THEIRS);
     }
 
     private static OpenQuestion open(Question question, List<KnownTicket> tickets) {

@@ -109,7 +109,7 @@ public final class TurnSituations {
                                 tickets.get(i), ref(i), now, message.reader().directory()))
                         .toList(),
                 null);
-        String text = Excerpt.start(PersonalData.remove(message.text()), MAX_MESSAGE_LENGTH);
+        String text = Excerpt.start(PersonalData.remove(message.written()), MAX_MESSAGE_LENGTH);
         Label command = new Label(label.verb(), label.kind(), target < 0 ? "" : ref(target), "");
         return new LabelledTurn(group, "staff", situation, text, List.of(command), List.of(), null);
     }

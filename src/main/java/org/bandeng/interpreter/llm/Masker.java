@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.chinese.Excerpt;
+import org.bandeng.nlu.NameMask;
 import org.bandeng.nlu.privacy.IdentifyingText;
 
 /**
@@ -62,8 +63,11 @@ public final class Masker {
     }
 
     public String mask(String text) {
-        String masked = throughout(
-                () -> SENTENCE_END.splitAsStream(text).map(this::maskSentence).collect(Collectors.joining()));
+        String masked = throughout(() -> SENTENCE_END
+                .splitAsStream(text)
+                .map(this::maskSentence)
+                .map(this::withPlaceholdersForNames)
+                .collect(Collectors.joining()));
         // A number that has a placeholder may also stand where it looks like an amount: 1013多久能好.
         return NUMBER.matcher(masked).replaceAll(number -> placeholders.getOrDefault(number.group(), number.group()));
     }
@@ -104,6 +108,13 @@ public final class Masker {
         return masked.append(maskKnownNames(sentence.substring(done, end)))
                 .append(end < whole.length() ? "…" : "")
                 .toString();
+    }
+
+    private String withPlaceholdersForNames(String text) {
+        return text.codePoints()
+                .mapToObj(
+                        sign -> NameMask.isMask(sign) ? maskPlace(Character.toString(sign)) : Character.toString(sign))
+                .collect(Collectors.joining());
     }
 
     private void remember(String name) {

@@ -12,6 +12,7 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.RepairReader;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -81,6 +82,7 @@ public final class CommandPolicy {
     private final Message message;
     private final Readings readings;
     private final GuessRules guesses;
+    private final Optional<Subject> subject;
 
     /** Creates the policy for a message's interpretations, the best first. */
     public CommandPolicy(Situation situation, Message message, List<Interpretation> interpretations) {
@@ -89,6 +91,7 @@ public final class CommandPolicy {
         Readings all = new Readings(interpretations);
         this.readings = situation.ticketNamedIn(message).map(all::about).orElse(all);
 
+        this.subject = Subject.of(message, situation);
         this.guesses = new GuessRules(situation, message, readings);
     }
 
@@ -96,12 +99,28 @@ public final class CommandPolicy {
     public List<Decision> decideInOrder() {
         Readings meant = OutageOffer.withoutUnclearAnswers(withAwaitedText());
         List<Decision> usual = decideInOrder(new OutageOffer(situation, message).withReports(meant));
-        return OutageOffer.isTakenBy(meant)
-                ? usual
-                : Stream.concat(
-                                new OutageRules(situation, message, meant).before(usual.get(0)).stream(),
-                                usual.stream())
-                        .toList();
+        if (OutageOffer.isTakenBy(meant)) {
+            return usual;
+        }
+        List<Decision> all = Stream.concat(
+                        new OutageRules(situation, message, meant).before(usual.get(0)).stream(), usual.stream())
+                .toList();
+        return subject.orElse(null) instanceof Subject.OfFeature about && !isSettledExactly()
+                ? new FeatureSubject(situation, message, readings, about).around(all)
+                : all;
+    }
+
+    private boolean isSettledExactly() {
+        return readings.all().stream()
+                .takeWhile(Interpretation::isExact)
+                .anyMatch(reading -> !new Decision.Execute(reading.commands()).mayDecline());
+    }
+
+    /** Returns whether the message might be a matter of its own, although a decision leaves it with its subject. */
+    public boolean mayBeOtherMatter(Decision decision) {
+        return !isSettledExactly()
+                && subject.filter(about -> new SubjectRule(situation, message, readings, about).mayBeOther(decision))
+                        .isPresent();
     }
 
     private List<Decision> decideInOrder(Readings all) {
@@ -176,8 +195,12 @@ public final class CommandPolicy {
             boolean exact = best != null && best.isExact();
             Decision chosen =
                     best == null ? Decision.Execute.of(guesses.safe()) : exact ? ofExact(best) : ofGuess(best);
-            Decision ordinary = QuestionRules.applyTo(
+            Decision counted = QuestionRules.applyTo(
                     new MatterRules(situation, message).applyTo(chosen, exact), situation, message, exact);
+            Decision ordinary = exact
+                    ? counted
+                    : subject.map(about -> new SubjectRule(situation, message, readings, about).applyTo(counted))
+                            .orElseGet(() -> new OpeningWords(situation, message).applyTo(counted));
             // The ordinary answer comes too, so that the report is taken even if the resident never replies.
             return danger.question(ordinary)
                     .<Decision>map(question -> new Decision.Confirm(

@@ -11,9 +11,11 @@ import org.bandeng.interpreter.EmergencyBuilder;
 import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.QuestionReader;
 import org.bandeng.interpreter.ReportBuilder;
 import org.bandeng.interpreter.ScheduleBuilder;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
@@ -43,6 +45,17 @@ record GuessRules(Situation situation, Message message, Readings readings) {
             FollowUpCommand.Fixed.class,
             FollowUpCommand.Rate.class,
             FollowUpCommand.OtherProblem.class);
+
+    private static final Set<Class<?>> DOUBTED = Set.of(
+            FollowUpCommand.Withdraw.class,
+            FollowUpCommand.Fixed.class,
+            FollowUpCommand.RaisePriority.class,
+            FollowUpCommand.Recategorize.class,
+            FollowUpCommand.AskAbout.class,
+            DialogCommand.Cancel.class,
+            GeneralCommand.SetHome.class,
+            GeneralCommand.RequestPerson.class,
+            GeneralCommand.Feature.class);
 
     /** Commands under which a report would reach nobody who repairs it. */
     private static final Set<Class<?>> HIDING = Set.of(
@@ -93,8 +106,8 @@ record GuessRules(Situation situation, Message message, Readings readings) {
         Readings raised = readings.labelled(
                 label -> label.verb() == Verb.RAISE_PRIORITY && label.target().equals(only.target()));
         return raised.best()
-                .filter(any -> (only.verb() == Verb.COMMENT || only.verb() == Verb.URGE)
-                        && raised.total() >= CommandPolicy.MAYBE_TODAY);
+                .filter(any ->
+                        (only.verb() == Verb.COMMENT || only.verb() == Verb.URGE) && raised.total() >= toRaise());
     }
 
     /** One ticket loses no words, while a needless second one sends somebody out for nothing. */
@@ -200,7 +213,27 @@ record GuessRules(Situation situation, Message message, Readings readings) {
                     ? command
                     : safe();
         }
-        return reaches(command, needed(command)) ? command : insteadOf(command);
+        return reaches(command, isDoubted(command) ? CommandPolicy.SURE : needed(command))
+                ? command
+                : insteadOf(command);
+    }
+
+    /** The model has learned from short messages, and finds a wish in any long explanation. */
+    private boolean isDoubted(Command command) {
+        boolean smallTalk = command instanceof DialogCommand.Start && !situation.startsReport(command);
+        String words = command instanceof FollowUpCommand about ? about.words().text() : message.text();
+        return (smallTalk || DOUBTED.contains(command.getClass())) && !NewMatter.isShort(words) && hasOwnSubject();
+    }
+
+    /** Beside its subject, only the office's list and a demand raise a ticket. */
+    private double toRaise() {
+        return hasOwnSubject() ? CommandPolicy.TO_CHANGE : CommandPolicy.MAYBE_TODAY;
+    }
+
+    private boolean hasOwnSubject() {
+        return Subject.of(message, situation)
+                .filter(subject -> !subject.ours() && !(subject instanceof Subject.OfFeature))
+                .isPresent();
     }
 
     /** The sum builds the commands of every reading, so it is left out where any probability will do. */
@@ -227,7 +260,7 @@ record GuessRules(Situation situation, Message message, Readings readings) {
                     : CommandPolicy.TO_ASK;
         }
         if (command instanceof FollowUpCommand.RaisePriority) {
-            return CommandPolicy.MAYBE_TODAY;
+            return toRaise();
         }
         return CHANGING.contains(command.getClass())
                 ? CommandPolicy.TO_CHANGE
@@ -262,6 +295,10 @@ record GuessRules(Situation situation, Message message, Readings readings) {
                 .filter(ticket -> (ticket.isOpen() || ticket.surveyed() != null) && ticket.isToldWithin(REPLY_WINDOW))
                 .findFirst()
                 .<Command>map(ticket -> FollowUpCommand.Comment.plain(ticket, words))
+                .or(() -> Optional.of(new Label(Verb.ASK, "", "", words.text()))
+                        .filter(any -> QuestionReader.hasFormOfQuestion(words.text())
+                                && !new ProblemReader(situation, message).isSureReport(words.text()))
+                        .flatMap(new ReportBuilder(situation, message)::ask))
                 .orElseGet(() -> new ReportBuilder(situation, message).report(words));
     }
 }

@@ -7,13 +7,14 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Repair;
 
 /** The part of {@link CommandPolicy} that gives each matter one ticket, whatever the reading. */
 record MatterRules(Situation situation, Message message) {
 
     /** @param exact whether the decision comes from exact words, which leave only the count of the tickets open */
     Decision applyTo(Decision decision, boolean exact) {
-        if (!mayApply(decision)) {
+        if (!mayApply(decision) || situation.texts().isListed(Repair.OTHER_MATTER, message.text())) {
             return decision;
         }
         ProblemReader problems = new ProblemReader(situation, message);

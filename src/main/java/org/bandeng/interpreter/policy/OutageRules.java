@@ -42,7 +42,7 @@ record OutageRules(Situation situation, Message message, Readings readings) {
             return List.of();
         }
         Command command = commands.get(0);
-        if (command instanceof EmergencyCommand) {
+        if (command instanceof EmergencyCommand || message.text().length() == 1) {
             return List.of();
         }
         if (situation.dialog().top() != null) {

@@ -24,8 +24,14 @@ record PoliteWords(Situation situation, Message message, ProblemReader problems)
         return MatterRules.withCommands(decision, commands -> commands.stream()
                 .map(this::withoutGuessedScore)
                 .map(this::besideStaff)
+                .filter(command -> !asksForScore(command) || commands.stream().noneMatch(situation::startsReport))
                 .distinct()
                 .toList());
+    }
+
+    /** A new report would wait behind that question, perhaps for ever. */
+    private static boolean asksForScore(Command command) {
+        return command instanceof FollowUpCommand.Rate rate && rate.score() == 0;
     }
 
     /** 可以，换吧 answers the staff. Only words about the handover end it. */

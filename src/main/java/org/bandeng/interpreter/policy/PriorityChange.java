@@ -43,7 +43,9 @@ final class PriorityChange {
                 && confirm.question().kind() == Confirmation.Kind.TODAY;
         List<Command> commands = new ArrayList<>(decision.commands());
         commands.removeAll(replaced);
-        int first = (int) commands.stream().takeWhile(PriorityChange::joins).count();
+        int first = (int) commands.stream()
+                .takeWhile(command -> joins(command) || command instanceof FollowUpCommand.Recategorize)
+                .count();
         commands.add(first, new FollowUpCommand.RaisePriority(ticket, words));
         return answered ? new Decision.Execute(commands) : decision.withCommands(commands);
     }

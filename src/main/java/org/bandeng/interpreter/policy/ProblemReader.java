@@ -29,6 +29,8 @@ public record ProblemReader(Situation situation, Message message) {
     /** From this probability on, a category counts if the words name one of its subjects. */
     private static final double POSSIBLE_CATEGORY = 0.1;
 
+    private static final int LONGEST_REMARK = 12;
+
     /** A clause that names a thing and its fault. */
     record Problem(String words, Script script) {
 
@@ -69,9 +71,30 @@ public record ProblemReader(Situation situation, Message message) {
         return probabilityAlone(words, Label::isReport) >= CommandPolicy.MAYBE_REPORT;
     }
 
+    double reportProbability(String words) {
+        return probabilityAlone(words, Label::isReport);
+    }
+
     /** Returns whether the words could hardly be anything but a report. */
     public boolean isSureReport(String words) {
         return probabilityAlone(words, Label::isReport) >= CommandPolicy.TO_SPLIT;
+    }
+
+    /** Returns whether the words say more than a remark does, and would be a report, a complaint or a question by themselves. */
+    boolean isLengthyMatter(String words) {
+        return PlainText.withoutAddress(words).length() > LONGEST_REMARK
+                && probabilityAlone(
+                                words,
+                                label -> label.isReport() || label.verb() == Verb.ASK || label.verb() == Verb.COMPLAIN)
+                        >= CommandPolicy.MAYBE_REPORT;
+    }
+
+    /** Returns whether the words only begin a conversation. */
+    boolean isOnlyOpening(String words) {
+        return probabilityAlone(
+                        words,
+                        label -> label.verb() == Verb.UNCLEAR || label.kind().equals("chat"))
+                >= CommandPolicy.TO_CHANGE;
     }
 
     /** Returns whether the words are only anger or a threat. */

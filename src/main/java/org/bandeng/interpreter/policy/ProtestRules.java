@@ -52,6 +52,7 @@ record ProtestRules(Situation situation, Message message) {
     /** In 电梯也停了，今天就得修, the deadline is that of the new problem. */
     private Optional<Decision> otherReport(Decision decision, KnownTicket ticket) {
         if (situation.isTakingReport()
+                || !NewMatter.isChat(message.text())
                 || decision.commands().stream()
                         .anyMatch(command ->
                                 situation.startsReport(command) || command instanceof FollowUpCommand.Recategorize)) {

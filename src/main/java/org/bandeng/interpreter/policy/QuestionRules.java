@@ -247,20 +247,9 @@ record QuestionRules(Situation situation, Message message, List<AskedQuestion> q
         if (asks instanceof GeneralCommand.Ask) {
             return own.isEmpty()
                     ? besideReport && !new QuestionReader(situation, message).asksSomething(wordsOf(asks))
-                    : (besideReport
-                            ? own.stream().allMatch(question -> question.topic() != Topic.GENERAL)
-                            : hasOpenEnquiry());
+                    : besideReport && own.stream().allMatch(question -> question.topic() != Topic.GENERAL);
         }
         return false;
-    }
-
-    /** What has no answer joins the enquiry that waits for staff. */
-    private boolean hasOpenEnquiry() {
-        return situation
-                .openTicketWithin(CommandPolicy.ONE_TALK)
-                .flatMap(ticket -> situation.scripts().named(ticket.script()))
-                .filter(Script::answersQuestions)
-                .isPresent();
     }
 
     private boolean answers(Command command, AskedQuestion question) {

@@ -18,7 +18,6 @@ import org.bandeng.dialog.Subjects;
 import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.TextSlot;
-import org.bandeng.interpreter.Clauses;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
@@ -70,8 +69,7 @@ record RepeatedReports(Situation situation, Message message, ProblemReader probl
                     .named(request.analysis().script())
                     .flatMap(script -> placeOf(request, script)
                             .flatMap(place -> sameTicket(script, place, request.text()))
-                            .or(() -> currentTicket(script, request))
-                            .or(() -> detailedTicket(script, request)))
+                            .or(() -> currentTicket(script, request)))
                     .ifPresentOrElse(
                             ticket -> commands.add(
                                     start.replaces() && commands.isEmpty()
@@ -90,7 +88,7 @@ record RepeatedReports(Situation situation, Message message, ProblemReader probl
         if (isRepeated(words.text(), ticket)) {
             return new FollowUpCommand.Urge(ticket, words);
         }
-        if (words.analysis().today()) {
+        if (words.analysis().today() && NewMatter.isShort(words.text())) {
             return new FollowUpCommand.RaisePriority(ticket, words);
         }
         return ticket.isToldWithin(CommandPolicy.ONE_TALK)
@@ -160,24 +158,6 @@ record RepeatedReports(Situation situation, Message message, ProblemReader probl
         return tickets()
                 .filter(ticket -> !request.analysis().place().named() && ticket.isToldWithin(CommandPolicy.ONE_TALK))
                 .filter(ticket -> ticket.script().equals(script.name()) && isSameThing(script, request.text(), ticket))
-                .findFirst();
-    }
-
-    /** Words without a place, a thing or a fault go on with the report that has named their thing: 好多狗屎, then 亭子边最多. */
-    private Optional<KnownTicket> detailedTicket(Script script, Input.Words request) {
-        String words = request.text();
-        boolean ownMatter = message.words().analysis().place().named()
-                || situation.isTakingReport()
-                || ProblemReader.namesThing(words, script)
-                || AnswerPatterns.describesProblem(words)
-                || Clauses.beginsWithConnective(words);
-        return tickets()
-                .limit(1)
-                .filter(ticket -> !ownMatter && ticket.isToldWithin(CommandPolicy.ONE_TALK))
-                .filter(ticket -> ProblemReader.namesSubject(ticket.words(), script))
-                .filter(any -> problems.problemIn(Clauses.of(words).get(0))
-                        .filter(first -> first.script().equals(script))
-                        .isEmpty())
                 .findFirst();
     }
 

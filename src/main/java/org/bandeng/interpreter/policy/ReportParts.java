@@ -15,7 +15,6 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
-import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.policy.ProblemReader.Problem;
 import org.jspecify.annotations.Nullable;
@@ -36,18 +35,15 @@ public record ReportParts(Situation situation, Message message, ProblemReader pr
                 .toList();
         List<Input.Words> framing =
                 commands.stream().flatMap(command -> framing(command).stream()).toList();
-        return asRemark(start, others)
-                .map(remark -> replace(commands, start, remark))
-                .orElseGet(() -> {
-                    Command counted = counted(start, framing, others.isEmpty());
-                    boolean sorry = framing.stream().anyMatch(words -> problems.isAnger(words.text()));
-                    Stream<Command> apology = !sorry || situation.dialog().top() != null
-                            ? Stream.empty()
-                            : Stream.of(new GeneralCommand.Inform("apology"));
-                    Stream<Command> rest = replace(commands, start, counted).stream()
-                            .filter(command -> command.equals(counted) || others.contains(command));
-                    return Stream.concat(apology, rest).toList();
-                });
+        Command counted = counted(start, framing, others.isEmpty());
+        boolean sorry = framing.stream().anyMatch(words -> problems.isAnger(words.text()));
+        Stream<Command> apology = !sorry || situation.dialog().top() != null
+                ? Stream.empty()
+                : Stream.of(new GeneralCommand.Inform("apology"));
+        Stream<Command> rest = commands.stream()
+                .filter(command -> command.equals(start) || others.contains(command))
+                .map(command -> command.equals(start) ? counted : command);
+        return Stream.concat(apology, rest).toList();
     }
 
     /** Returns the reports of a command, each without the further ones. */
@@ -89,25 +85,6 @@ public record ReportParts(Situation situation, Message message, ProblemReader pr
                 : Optional.empty();
     }
 
-    /** Words without a problem belong to the ticket or the report that the conversation is about. */
-    private Optional<Command> asRemark(DialogCommand.Start start, List<Command> others) {
-        Input.Words words = start.request();
-        boolean inPassing =
-                scriptOf(words).filter(script -> script.head().inPassing()).isPresent();
-        if (!inPassing || start.replaces() || !words.analysis().further().isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<Command> remark = situation.isTakingReport()
-                ? Optional.of(new DialogCommand.AddDetail(words))
-                : situation
-                        .openTicketWithin(CommandPolicy.ONE_TALK)
-                        .map(ticket -> others.isEmpty()
-                                ? new FollowUpCommand.Complain(ticket, words)
-                                : FollowUpCommand.Comment.plain(ticket, words));
-        return remark.filter(
-                any -> others.isEmpty() ? problems.isAnger(words.text()) : !problems.namesProblem(words.text()));
-    }
-
     private Command counted(DialogCommand.Start start, List<Input.Words> framing, boolean alone) {
         List<Input.Words> given = requestsOf(start);
         List<Input.Words> matters = given.size() > 1 ? joined(given) : given;
@@ -127,7 +104,7 @@ public record ReportParts(Situation situation, Message message, ProblemReader pr
         List<Input.Words> leading = new ArrayList<>();
         for (Input.Words part : parts) {
             boolean problem = problems.namesProblem(part.text());
-            if (problem && (matters.isEmpty() || !(continuesSentence(part.text()) || isBackground(part)))) {
+            if (problem && (matters.isEmpty() || leaves(part, matters.get(matters.size() - 1)))) {
                 matters.add(part);
             } else if (matters.isEmpty()) {
                 leading.add(part);
@@ -142,28 +119,13 @@ public record ReportParts(Situation situation, Message message, ProblemReader pr
         return matters;
     }
 
-    /** Clauses that only blame the office are no repair, even if they look like one together: 老人摔了一跤，物业说没电工. */
-    private boolean isBackground(Input.Words part) {
-        List<Problem> named = problems.problemsIn(part.text());
-        return !named.isEmpty()
-                && named.stream().allMatch(problem -> problem.script().head().inPassing())
-                && scriptOf(part).filter(ProblemReader::isConcrete).isPresent()
-                && !Clauses.beginsWithConnective(part.text())
-                && !problems.has("another", part.text());
-    }
-
-    /** Whoever writes several sentences begins no new matter at a comma without saying so. */
-    private boolean continuesSentence(String part) {
-        String text = message.text();
-        int at = text.indexOf(part);
-        int stop = text.indexOf('。');
-        return at > 0
-                && "，,".indexOf(text.charAt(at - 1)) >= 0
-                && stop >= 0
-                && stop < text.length() - 1
-                && !Clauses.beginsWithConnective(part)
-                && !problems.has("another", Clauses.of(part).get(0))
-                && !message.words(part).analysis().place().named();
+    private boolean leaves(Input.Words part, Input.Words before) {
+        Input.Words own = part.withAnalysis(
+                part.analysis().withPlace(message.words(part.text()).analysis().place()));
+        return announcesMatter(message.text(), Math.max(1, message.text().indexOf(part.text())))
+                || new NewMatter(problems, own, problems.reportProbability(part.text()))
+                        .leaves(new NewMatter.Earlier(
+                                before.analysis().script(), before.text(), NewMatter.placeIn(before), false));
     }
 
     private Input.Words with(Input.Words matter, Input.Words part) {
@@ -256,11 +218,5 @@ public record ReportParts(Situation situation, Message message, ProblemReader pr
 
     private Optional<Script> scriptOf(Input.Words request) {
         return situation.scripts().named(request.analysis().script());
-    }
-
-    private static List<Command> replace(List<Command> commands, Command old, Command replacement) {
-        return commands.stream()
-                .map(command -> command.equals(old) ? replacement : command)
-                .toList();
     }
 }

@@ -167,7 +167,13 @@ record ReportPlaceRule(Situation situation, Message message) {
                 .map(this::awayFromComplainant)
                 .or(() -> EarlierPlace.inTalk(situation, message).map(earlier -> after(earlier, request)))
                 .orElse(request);
-        return located.analysis().place().named() ? located : onFloorOfHome(request);
+        if (located.analysis().place().named()) {
+            return located;
+        }
+        // A street lamp is not in the resident's flat.
+        return PlaceHint.in(request.text()) == PlaceHint.GROUNDS && takesHome(request)
+                ? unlocated(request)
+                : onFloorOfHome(request);
     }
 
     private Input.Words awayFromComplainant(Input.Words request) {
@@ -226,14 +232,18 @@ record ReportPlaceRule(Situation situation, Message message) {
     /** The script would take the stored home with its room, although the words name a floor. */
     private Input.Words onFloorOfHome(Input.Words request) {
         HomeAddress home = message.reader().home();
-        boolean takesHome = situation.scripts().named(request.analysis().script()).stream()
-                .flatMap(Script::questions)
-                .anyMatch(question -> question.kind() instanceof PlaceSlot slot && slot.home());
-        if (home == null || !takesHome || PlaceHint.in(request.text()) == PlaceHint.FLAT) {
+        if (home == null || !takesHome(request) || PlaceHint.in(request.text()) == PlaceHint.FLAT) {
             return request;
         }
         String detail = message.reader().detailAt(home.place(), request.text());
         return detail.endsWith("层") ? at(request, MessageReader.only(home.place(), detail)) : request;
+    }
+
+    private boolean takesHome(Input.Words request) {
+        return message.reader().home() != null
+                && situation.scripts().named(request.analysis().script()).stream()
+                        .flatMap(Script::questions)
+                        .anyMatch(question -> question.kind() instanceof PlaceSlot slot && slot.home());
     }
 
     private Optional<EarlierPlace> placeOf(Input.Words request) {

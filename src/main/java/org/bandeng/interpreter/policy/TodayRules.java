@@ -10,6 +10,7 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.ReportBuilder;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
@@ -140,10 +141,11 @@ public record TodayRules(Situation situation, Message message) {
         return situation.dialogQuestion().map(OpenQuestion.OfDialog::opening).orElse("");
     }
 
-    /** 门禁刷不开 beside a ticket about a lamp is a report of its own. */
+    /** 门禁刷不开 beside a ticket about a lamp is a report of its own. A long explanation raises its subject instead. */
     private Optional<Command> otherMatter(KnownTicket ticket, Decision decision) {
         Input.Words words = message.words(wordsAbout(ticket, decision));
         return find(words.text())
+                .filter(match -> NewMatter.isChat(words.text()) || !ticket.isToldWithin(Subject.GAP))
                 .filter(match -> decision.commands().stream().noneMatch(FollowUpCommand.Recategorize.class::isInstance))
                 .filter(match -> !isKnown(match, ticket.words()))
                 .flatMap(match -> new ReportBuilder(situation, message).problemIn(words))
@@ -172,7 +174,9 @@ public record TodayRules(Situation situation, Message message) {
                 .flatMap(command -> command instanceof DialogCommand.Start start && registers(start.script())
                         ? ReportParts.requestsOf(start).stream().map(Input.Words::text)
                         : Stream.empty())
-                .reduce(message.text(), (rest, report) -> rest.replace(report, ""));
+                .reduce(
+                        message.text(),
+                        (rest, report) -> rest.replace(message.reader().mask(report), ""));
     }
 
     /** A detail may need the earlier words: 楼道灯坏了, then 每一层都是. Those alone raise nothing, because staff may have lowered it. */
@@ -212,6 +216,6 @@ public record TodayRules(Situation situation, Message message) {
         return message.reader()
                 .understanding()
                 .todayList()
-                .find(text, message.reader().now().toLocalDate(), message.analyses());
+                .find(message.reader().mask(text), message.reader().now().toLocalDate(), message.analyses());
     }
 }

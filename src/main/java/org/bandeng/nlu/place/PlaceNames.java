@@ -67,6 +67,7 @@ final class PlaceNames {
     private final Map<PlaceId, Map<String, List<Place>>> units = new HashMap<>();
     private final Map<PlaceId, List<String>> formerNames;
     private final Garages garages;
+    private final ProperNames properNames;
     private final List<Name> searched = new ArrayList<>();
 
     /** The positions of the searched names, by each syllable of their first character. */
@@ -79,6 +80,7 @@ final class PlaceNames {
     PlaceNames(PlaceDirectory directory) {
         formerNames = directory.former().names();
         garages = new Garages(directory);
+        properNames = new ProperNames(directory);
         for (Place place : directory.places()) {
             directory
                     .place(place.parent() == null ? place.id() : place.parent())
@@ -211,6 +213,10 @@ final class PlaceNames {
         return written.startsWith("0") ? written.replaceFirst("^0+(?=.)", "") : written;
     }
 
+    ProperNames properNames() {
+        return properNames;
+    }
+
     Garages garages() {
         return garages;
     }
@@ -244,8 +250,9 @@ final class PlaceNames {
      * @param places all places with that name
      * @param from the start index
      * @param base whether only the name without the phase matched: 幸福里 for 幸福里一期 and 幸福里二期
+     * @param guessed whether the text only sounds like the name, which then yields to one that is spelled so
      */
-    record NameMatch(List<Place> places, int from, int to, boolean base) {
+    record NameMatch(List<Place> places, int from, int to, boolean base, boolean guessed) {
         int length() {
             return to - from;
         }
@@ -259,7 +266,10 @@ final class PlaceNames {
             Name name = searched.get(i);
             find(text, name.text(), name.places(), name.base(), found);
         }
-        found.sort(Comparator.comparingInt(NameMatch::length).reversed().thenComparing(NameMatch::base));
+        found.sort(Comparator.comparingInt(NameMatch::length)
+                .reversed()
+                .thenComparing(NameMatch::guessed)
+                .thenComparing(NameMatch::base));
         List<NameMatch> apart = new ArrayList<>();
         for (NameMatch each : found) {
             if (apart.stream().noneMatch(other -> each.from() < other.to() && other.from() < each.to())) {
@@ -297,7 +307,7 @@ final class PlaceNames {
                     && !isEndOfOtherWord(text, at, name)
                     && (places.iterator().next().kind() == Place.Kind.COMPOUND || !yieldsToAddress(text, at, name))
                     && !(name.length() == 2 && startsAt(PART_OF_HOUSE, text, at + 1))) {
-                found.add(new NameMatch(List.copyOf(places), at, to, base));
+                found.add(new NameMatch(List.copyOf(places), at, to, base, !text.startsWith(name, at)));
             }
         }
     }
@@ -342,7 +352,7 @@ final class PlaceNames {
      * Whether the name occurs at the index, allowing homophones from speech or typing: 东们口, 阳关花园. At least one character must
      * match exactly.
      */
-    private static boolean matchesAt(String text, int at, String name) {
+    static boolean matchesAt(String text, int at, String name) {
         boolean one = false;
         for (int i = 0; i < name.length() && !one; i++) {
             one = text.charAt(at + i) == name.charAt(i);

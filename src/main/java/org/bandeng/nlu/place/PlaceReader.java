@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
@@ -44,6 +45,16 @@ public final class PlaceReader {
     /** @param within the place mentioned earlier in the conversation, or null */
     public PlaceReading read(String words, @Nullable Place within) {
         return resolve(normalize(words), within);
+    }
+
+    /** Returns the words with each of the directory's names of an estate, a street or a building replaced. */
+    public String replaceNames(String words, UnaryOperator<String> replacement) {
+        return names.properNames().replace(words, replacement);
+    }
+
+    /** Returns the words without those names, for a model that reads them outside a turn. */
+    public String withoutNames(String words) {
+        return replaceNames(words, name -> "");
     }
 
     /** Returns the words in the directory's spelling, which is the same in every context. */

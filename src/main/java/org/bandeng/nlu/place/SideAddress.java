@@ -65,10 +65,7 @@ final class SideAddress {
             return true;
         }
         if (trouble.isBefore(side)) {
-            if (side.follows(NEXT_TO)) {
-                return true;
-            }
-            return !side.isSpot() && side.follows(SPEAKER) && !trouble.follows(SPEAKER);
+            return side.follows(NEXT_TO) || (!side.isSpot() && side.follows(SPEAKER) && !trouble.follows(SPEAKER));
         }
         String gap = side.gapTo(trouble);
         if (trouble.follows(EARLIER) || trouble.precedes(LIKEWISE)) {
@@ -77,11 +74,12 @@ final class SideAddress {
         // Somebody in the garage usually reports the garage, and names a building to say which part.
         boolean turns = TURN.matcher(gap).matches()
                 && (!side.isSpot() || NOTICING.matcher(gap).find());
-        return (side.follows(SPEAKER) && turns) || leadsTo(gap, trouble);
+        return (side.follows(SPEAKER) && turns) || leadsTo(side, gap, trouble);
     }
 
-    private static boolean leadsTo(String gap, Mention trouble) {
+    private static boolean leadsTo(Mention side, String gap, Mention trouble) {
         return ORIGIN.matcher(gap).matches()
+                || (side.follows(NEXT_TO) && gap.startsWith("的"))
                 || (!trouble.isSpot() && BESIDE.matcher(gap).matches());
     }
 }

@@ -9,9 +9,11 @@ final class UnknownPlaces {
 
     private static final String HAN = "\\p{IsHan}";
 
+    /** Most words before 小区 are no name, so one needs a house number, the ending of a name, or a place of its own in the sentence. */
     private static final TextPattern COMPOUND = TextPattern.compile("(" + HAN
             + "{2,6}?)(?:园|苑|小区|新村|公寓|公馆|府|庭|湾|城)的?(?=\\s*[0-9a-z]{1,3}\\s*(?:号楼|栋|幢|座|#))|("
-            + HAN + "{3,5})小区(?!域)|(" + HAN + "{2,3})(?:苑|新村|公寓)(?=那|门口|的|停|里|有)");
+            + "(?:^|(?<=[^\\p{IsHan}]|[住在是]))" + HAN + "{2,3}(?=小区[的里门])|" + HAN + "{2}[园苑城湾府庭村居郡都庄岸寓馆厦])小区(?!域)|("
+            + HAN + "{2,3})(?:苑|新村|公寓)(?=那|门口|的|停|里|有)");
 
     private static final Pattern STREET =
             Pattern.compile("(" + HAN + "{2})(?:路|大道|大街)(?=上|口|边|的|公交|那|和|与|跟|$|[0-9]|\u0000)");

@@ -1,11 +1,5 @@
 package org.bandeng.studio.evaluation;
 
-import org.jspecify.annotations.Nullable;
-import org.bandeng.interpreter.Interpretation;
-import org.bandeng.interpreter.ExactCommands;
-import org.bandeng.conversation.correction.CommandSummary;
-import org.bandeng.conversation.Plan;
-import java.util.TreeSet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -14,8 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.conversation.Plan;
+import org.bandeng.conversation.correction.CommandSummary;
+import org.bandeng.interpreter.ExactCommands;
+import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.OpenQuestion;
@@ -32,6 +31,7 @@ import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.publishing.DialogRelease;
+import org.jspecify.annotations.Nullable;
 
 /** Measures the interpreter and the policy on labelled turns. */
 public final class TurnScores {
@@ -57,19 +57,21 @@ public final class TurnScores {
         Stream.of("harmfulCommands", "lostReports", "missedEmergencies", "needlessQuestions", "wrong", WRONG_DECISIONS)
                 .forEach(name -> mistakes.put(name, new ArrayList<>()));
         for (LabelledTurn turn : turns) {
-            MessageReader reader = turn.situation().reader(anonymous);
-            Situation situation = turn.situation().toSituation(release.scripts(), release.notices(), reader);
+            MessageReader reader = turn.situation().reader(anonymous).forOneTurn();
+            Situation situation =
+                    reader.mask(turn.situation().toSituation(release.scripts(), release.notices(), reader));
             Message message = reader.read(turn.message(), "", release.scripts(), situation.dialog());
             List<Label> best = interpreter.labels(situation, message, 0.002).stream()
                     .findFirst()
                     .map(LearnedInterpreter.Reading::labels)
                     .orElse(List.of());
             Decision decision = decision(situation, message, interpreter);
-            Set<String> decided = meanings(CommandSummary.of(decision, release.scripts()).stream()
-                    .map(command -> command.label("")));
+            Set<String> decided = meanings(
+                    CommandSummary.of(decision, release.scripts()).stream().map(command -> command.label("")));
             if (turn.readings().stream().noneMatch(right -> decided.equals(meanings(right.stream())))) {
                 Objects.requireNonNull(mistakes.get(WRONG_DECISIONS))
-                        .add("%s: %s instead of %s".formatted(turn.message(), decided, meanings(turn.commands().stream())));
+                        .add("%s: %s instead of %s"
+                                .formatted(turn.message(), decided, meanings(turn.commands().stream())));
             }
             String line = "%s: %s instead of %s".formatted(turn.message(), names(best), names(turn.commands()));
             mistakesOf(turn, best, decision, situation)

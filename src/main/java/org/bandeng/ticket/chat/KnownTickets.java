@@ -60,7 +60,15 @@ class KnownTickets implements TicketSource, ArrivalSource {
                        from message m left join delivery d on d.message_id = m.id
                        where m.resident_id = who.sender_id and m.direction = 'out' and m.media_id is null
                          and coalesce(d.status, 'sent') in ('sending', 'sent', 'unconfirmed')
-                       order by coalesce(d.sent_at, m.created_at) desc, m.id desc limit 1), false) as just_proposed
+                       order by coalesce(d.sent_at, m.created_at) desc, m.id desc limit 1), false) as just_proposed,
+                   coalesce((select case when m.direction = 'in' or m.reply_to is not null then 'THEIRS'
+                           when coalesce(d.status, 'sent') in ('sending', 'sent', 'unconfirmed') and not exists (
+                               select 1 from message later where later.resident_id = who.sender_id and later.id > m.id
+                               and later.id <> who.message_id and later.direction = 'in' and later.kind <> 'event'
+                               and later.created_at >= coalesce(d.sent_at, m.created_at)) then 'OURS' else 'PAST' end
+                       from message m left join delivery d on d.message_id = m.id
+                       where not k.assigned and m.resident_id = who.sender_id and m.ticket_id = t.id and m.kind <> 'report'
+                       order by m.id desc limit 1), 'THEIRS') as last_word
             from ((select id, false as assigned from ticket where resident_id = who.sender_id
                    union select ticket_id, false from ticket_follower where resident_id = who.sender_id order by 1 desc limit %1$d)
                   union all
@@ -77,7 +85,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
             "select * from (%s offset 0) who left join lateral (%s) known on true".formatted(Arrival.SELECT, KNOWN));
 
     private static final String OF_RESIDENT =
-            "select known.* from (select $1::bigint as sender_id, $2::boolean as staff, true as tickets) who, lateral ("
+            "select known.* from (select $1::bigint as sender_id, $2::boolean as staff, $3::bigint as message_id, true as tickets) who, lateral ("
                     + KNOWN + ") known";
 
     private final Sql sql;
@@ -126,7 +134,8 @@ class KnownTickets implements TicketSource, ArrivalSource {
                                 Row.class,
                                 OF_RESIDENT,
                                 context.sender(),
-                                context.subjects().staff())
+                                context.subjects().staff(),
+                                context.messageId())
                         .collectList())
                 .flatMap(rows -> {
                     Instant now = clock.instant();
@@ -168,7 +177,8 @@ class KnownTickets implements TicketSource, ArrivalSource {
             Instant toldAt,
             @Nullable Instant surveyAt,
             @Nullable Instant ratedAt,
-            boolean justProposed) {
+            boolean justProposed,
+            String lastWord) {
 
         KnownTicket toTicket(MessageContext context, Instant now, ZoneId zone) {
             Ticket ticket = stored.ticket();
@@ -197,7 +207,8 @@ class KnownTickets implements TicketSource, ArrivalSource {
                     ticket.urgent(),
                     Triage.NONE,
                     false,
-                    ticket.labels().priority() == Labels.Priority.TODAY);
+                    ticket.labels().priority() == Labels.Priority.TODAY,
+                    KnownTicket.LastWord.valueOf(lastWord));
         }
 
         private KnownTicket.Visit visit(Instant now, ZoneId zone) {

@@ -142,7 +142,7 @@ public class WebReports {
                 place.id(),
                 placeText,
                 urgent,
-                release.cannotWait(words, LocalDate.now(clock)));
+                release.cannotWait(words, directory, LocalDate.now(clock)));
     }
 
     /** Returns the place that the report's text names, or the resident's home if it names none. */

@@ -5,7 +5,9 @@ import static org.bandeng.ticket.TicketAction.ACCEPT;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.ChangeRule;
@@ -36,6 +38,9 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
             ChangeRule.WRITTEN_TO,
             ChangeRule.ADDED_TO,
             ChangeRule.URGED);
+
+    /** A telephone number, a room or a door code, but no year. */
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{3,}+(?![年元块米户多])");
 
     /** The version of a ticket that was just opened and dispatched. */
     private static final int FIRST_DISPATCH = 2;
@@ -116,9 +121,23 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
             case RESTORED -> after().allows(ACCEPT) ? notice : "work-resumed";
             case RELOCATED -> isOfferedAnew() ? AssigneePushes.OFFERED : when(movesPlace(), notice);
             case RECATEGORIZED -> when(after().status() == TicketStatus.DISPATCHED, AssigneePushes.OFFERED);
-            case REMINDED, ADDED_TO -> when(after().status().isOpen(), notice);
+            case REMINDED -> when(after().status().isOpen(), notice);
+            case ADDED_TO -> when(after().status().isOpen() && !continuesRun(), notice);
+            case URGED -> when(event.cause() != ChangeReason.COMPLAINT || !continuesRun(), notice);
             default -> notice;
         };
+    }
+
+    /** People write sentence by sentence, and the assignee has few pushes. What matters for a visit is always pushed. */
+    private boolean continuesRun() {
+        return (previous.action() == TicketAction.ADD || previous.action() == TicketAction.URGE)
+                && previous.actor().equals(event.actor())
+                && !previous.at().plus(Subject.GAP).isBefore(event.at())
+                && !after().urgent()
+                && after().appointment() == null
+                && after().proposal() == null
+                && before().parking().equals(after().parking())
+                && !NUMBER.matcher(event.note()).find();
     }
 
     /** Returns the notice for the assignee before the event, or an empty string. Only an acceptance releases them from the job. */

@@ -7,9 +7,11 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.nlu.LearnedExamples;
+import org.bandeng.nlu.place.PlaceReader;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.publishing.LearnedExamplesSource;
 import org.bandeng.ticket.Ticket;
@@ -34,6 +36,7 @@ public class StaffCorrectionRepository implements LearnedExamplesSource {
             from staff_correction l join ticket t on t.id = l.ticket_id\s""";
 
     private final Sql sql;
+    private final PlaceRepository places;
     private final Clock clock;
 
     /** Stores the ticket's first message as an example of its category. Skips emergencies and very short texts. */
@@ -79,13 +82,14 @@ public class StaffCorrectionRepository implements LearnedExamplesSource {
     public Mono<LearnedExamples> learnedExamples() {
         return sql.query(StaffCorrection.class, SELECT + "where l.withdrawn_at is null order by l.id")
                 .collectList()
-                .map(StaffCorrectionRepository::toExamples);
+                .zipWhen(all -> places.directory().map(PlaceReader::new), StaffCorrectionRepository::toExamples);
     }
 
-    private static LearnedExamples toExamples(List<StaffCorrection> corrections) {
+    private static LearnedExamples toExamples(List<StaffCorrection> corrections, PlaceReader reader) {
         List<LearnedExamples.Example> examples = corrections.stream()
                 .filter(correction -> !correction.category().isEmpty())
-                .map(correction -> new LearnedExamples.Example(correction.words(), correction.category()))
+                .map(correction ->
+                        new LearnedExamples.Example(reader.withoutNames(correction.words()), correction.category()))
                 .toList();
         List<LearnedExamples.Alias> names = corrections.stream()
                 .flatMap(correction -> Optional.ofNullable(correction.place())

@@ -137,7 +137,7 @@ public class VolunteerService implements TicketListener {
     /** The request; it does not tell the address. */
     public static Notice request(Ticket ticket) {
         return notice(REQUEST, ticket)
-                .asking(ChatQuestion.choice(REQUEST, ticket.number().value()));
+                .asking(ChatQuestion.choice(REQUEST, ticket.number().value()).withCategory(ticket.category()));
     }
     /** A notice that tells the task and asks how it went. */
     public static Notice task(String name, Ticket ticket) {
@@ -145,7 +145,7 @@ public class VolunteerService implements TicketListener {
                 .with("place", ticket.placeText())
                 .with("ticket.number", ticket.number())
                 .with("summary", ticket.summary())
-                .asking(ChatQuestion.choice(TASK, ticket.number().value()));
+                .asking(ChatQuestion.choice(TASK, ticket.number().value()).withCategory(ticket.category()));
     }
 
     private static Notice notice(String name, Ticket ticket) {

@@ -75,6 +75,8 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                         URGENT,
                         CONFIDENTIAL,
                         ChatCommand.Flag.STAFF),
+                ChatCommand.forNotes(VisitService.DOOR, this::said, URGENT, CONFIDENTIAL),
+                ChatCommand.forNotes(VisitService.PHONE, this::said, URGENT, CONFIDENTIAL),
                 answer(VisitService.DOOR, Visit.Finding.SEEN, Visit.Finding.NO_ANSWER),
                 answer(VisitService.PHONE, Visit.Finding.REACHED, Visit.Finding.NOT_REACHED),
                 ChatCommand.of(

@@ -104,19 +104,25 @@ public record CommandModelTrainer(Scripts scripts, NotificationTexts texts, Mess
     }
 
     private Optional<Example> example(LabelledTurn turn, List<Label> kinds) {
-        MessageReader own = turn.situation().reader(reader);
-        Situation situation = turn.situation().toSituation(scripts, texts, own);
+        MessageReader own = turn.situation().reader(reader).forOneTurn();
+        Situation situation = own.mask(turn.situation().toSituation(scripts, texts, own));
         Message message = own.read(turn.message(), "", scripts, situation.dialog());
         Lattice lattice = Lattice.of(situation, message, kinds);
         List<Distribution.Path> right = turn.readings().stream()
                 .flatMap(reading -> IntStream.range(0, lattice.splits().size())
-                        .mapToObj(split -> path(lattice, split, reading, kinds))
+                        .mapToObj(split -> path(lattice, split, masked(reading, own), kinds))
                         .flatMap(Optional::stream))
                 .distinct()
                 .toList();
         return right.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Example(lattice, right, Objects.requireNonNullElse(turn.weight(), 1.0)));
+    }
+
+    private static List<Label> masked(List<Label> reading, MessageReader reader) {
+        return reading.stream()
+                .map(label -> label.withWords(reader.mask(label.words())))
+                .toList();
     }
 
     private static Optional<Distribution.Path> path(

@@ -51,7 +51,8 @@ final class FixedPlans {
                 List.of(),
                 List.of(),
                 null,
-                "");
+                "",
+                null);
         List<Decision> inOrder = Stream.of(decisions)
                 .<Decision>map(command -> new Decision.Execute(List.of(command)))
                 .toList();

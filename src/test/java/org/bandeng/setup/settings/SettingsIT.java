@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.TownStories;
 import org.bandeng.community.BusinessCalendar;
+import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.TestResident;
@@ -135,9 +136,11 @@ class SettingsIT extends TownStories {
         assertThat(preview.select("#changes ins")).hasSize(2);
         Document saved = save(preview);
         assertThat(TestResident.of(program).says("东门的快递柜死活打不开了")).contains("不能等", "先别硬撬柜门。");
-        assertThat(release().cannotWait("电梯停了", LocalDate.of(2026, 7, 1))).isFalse();
+        assertThat(release().cannotWait("电梯停了", FileDirectory.demo(), LocalDate.of(2026, 7, 1)))
+                .isFalse();
         undo(saved);
-        assertThat(release().cannotWait("快递柜打不开", LocalDate.of(2026, 7, 1))).isFalse();
+        assertThat(release().cannotWait("快递柜打不开", FileDirectory.demo(), LocalDate.of(2026, 7, 1)))
+                .isFalse();
     }
 
     @Test

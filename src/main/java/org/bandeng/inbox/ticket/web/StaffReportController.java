@@ -127,12 +127,14 @@ class StaffReportController {
         ValidationException.require(form.has("category") && !words.isEmpty() && !where.isEmpty(), "incomplete", "");
         String category = form.value("category");
         String title = corrections.titleOf(category);
-        boolean today = dialogs.release().cannotWait(words, LocalDate.now(clock));
         return places.directory()
-                .map(directory -> TypedPlace.read(where, dialogs.release(), directory))
-                .doOnNext(place -> ValidationException.require(form.scope().contains(place.id()), "elsewhere", ""))
-                .flatMap(place -> reporter.map(id -> new NewTicket(
-                        id, category, title, words, words, place.id(), place.text(), form.has("urgent"), today)))
+                .flatMap(directory -> {
+                    TypedPlace place = TypedPlace.read(where, dialogs.release(), directory);
+                    ValidationException.require(form.scope().contains(place.id()), "elsewhere", "");
+                    boolean today = dialogs.release().cannotWait(words, directory, LocalDate.now(clock));
+                    return reporter.map(id -> new NewTicket(
+                            id, category, title, words, words, place.id(), place.text(), form.has("urgent"), today));
+                })
                 .flatMap(ticket ->
                         ticketService.open(ticket, Actor.staff(form.user().id())))
                 .as(transaction::transactional)

@@ -1,6 +1,7 @@
 package org.bandeng.ticket.volunteer.chat;
 
 import static org.bandeng.conversation.command.ChatCommand.Flag.PICTURES;
+import static org.bandeng.conversation.command.ChatCommand.Flag.SPOKEN;
 import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 import static org.bandeng.ticket.volunteer.VolunteerAssignment.Status.ASKED;
 import static org.bandeng.ticket.volunteer.VolunteerAssignment.Status.DECLINED;
@@ -8,6 +9,7 @@ import static org.bandeng.ticket.volunteer.VolunteerAssignment.Status.DONE;
 import static org.bandeng.ticket.volunteer.VolunteerAssignment.Status.TAKEN;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,7 +66,40 @@ class VolunteerCommands implements ChatFeature {
                         VolunteerService.TASK,
                         (arguments, context) ->
                                 about(arguments, context, (ticket, own) -> report(ticket, own, arguments, context)),
-                        PICTURES));
+                        PICTURES),
+                ChatCommand.of(VolunteerService.REQUEST + ChatCommand.REMARK, this::replyInWords, SPOKEN),
+                ChatCommand.forNotes(VolunteerService.REQUEST, this::replyInWords),
+                ChatCommand.forNotes(
+                        VolunteerService.TASK,
+                        (said, context) -> about(said, context, (ticket, own) -> note(ticket, own, said))));
+    }
+
+    /** Words that do not plainly agree reach the assignee, and the request stays open. */
+    private Mono<Notice> replyInWords(Arguments said, MessageContext context) {
+        return about(said, context, (ticket, own) -> {
+            if (own.status() != ASKED) {
+                return note(ticket, own, said);
+            }
+            return Agreement.isIn(said.words()) && !context.isQuestion(said.words())
+                    ? answer(ticket, own, new Arguments(said.number(), "1", ""))
+                            .delayUntil(taken -> noteAfterTaking(ticket, said, context))
+                    : note(ticket, own, said).map(noted -> Notice.of("volunteer-asked-again")
+                            .asConfidential()
+                            .asking(Objects.requireNonNull(
+                                    VolunteerService.request(ticket).question())));
+        });
+    }
+
+    /** The assignee needs the 晚上 of 我晚上过去. */
+    private Mono<Notice> noteAfterTaking(Ticket ticket, Arguments said, MessageContext context) {
+        return about(said, context, (same, own) -> own.status() == TAKEN ? note(ticket, own, said) : Mono.empty());
+    }
+
+    private Mono<Notice> note(Ticket ticket, VolunteerAssignment own, Arguments said) {
+        return ticket.status().isOpen()
+                ? service.report(ticket, own, own.status(), "volunteer-note-added", said.words(), 0)
+                        .thenReturn(Notice.of("volunteer-noted").asConfidential())
+                : Mono.empty();
     }
 
     /** Returns what the resident says besides the wish to volunteer. */

@@ -1,0 +1,101 @@
+package org.bandeng.activity.chat;
+
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.account.web.PublicAddress;
+import org.bandeng.activity.ActivityNotices;
+import org.bandeng.activity.ActivityRepository;
+import org.bandeng.activity.ActivityService;
+import org.bandeng.activity.Announcements;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.StaffId;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatFeature;
+import org.bandeng.conversation.history.Remarks;
+import org.bandeng.nlu.privacy.PersonalData;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Answers questions about an announcement or an activity with its own words, and passes all else on to whoever wrote it. */
+@Component
+@RequiredArgsConstructor
+class RemarkCommands implements ChatFeature {
+
+    private final Announcements announcements;
+    private final ActivityRepository activities;
+    private final ActivityNotices notices;
+    private final Remarks remarks;
+    private final NotificationService notifications;
+    private final ResidentRepository residents;
+    private final PublicAddress address;
+
+    /** @param page the path of the page that lists its remarks */
+    private record Sent(
+            String subject,
+            String title,
+            String text,
+            @Nullable StaffId author,
+            String page) {}
+
+    @Override
+    public List<ChatCommand> commands() {
+        return Stream.of(
+                        about(Announcements.NOTICE, this::announcement),
+                        about(ActivityNotices.SIGN_UP, this::activity),
+                        about(ActivityService.REMINDER, this::activity))
+                .flatMap(commands -> commands)
+                .toList();
+    }
+
+    private Stream<ChatCommand> about(String command, LongFunction<Mono<Sent>> find) {
+        return Stream.of(
+                ChatCommand.forQuestions(command, (said, context) -> find.apply(said.number())
+                        .filter(sent -> context.isAnsweredBy(said.words(), sent.text))
+                        .map(sent -> Notice.of("notice-quoted").with("text", sent.text))),
+                ChatCommand.forNotes(command, (said, context) -> find.apply(said.number())
+                        .delayUntil(sent -> passOn(sent, said.words(), context))
+                        .map(sent -> Notice.of(context.isQuestion(said.words()) ? "notice-asked" : "notice-noted")
+                                .with("title", sent.title)
+                                .with("text", sent.text))));
+    }
+
+    private Mono<Sent> announcement(long id) {
+        return announcements
+                .find(id)
+                .filter(found -> !found.stopped())
+                .map(found -> new Sent(
+                        found.subject(), found.title(), found.text(), found.authorId(), "/inbox/announcements"));
+    }
+
+    private Mono<Sent> activity(long id) {
+        return activities
+                .find(id)
+                .filter(found -> found.isOpen())
+                .map(found -> new Sent(
+                        found.subject(),
+                        found.title(),
+                        notifications.text(
+                                notices.notice("activity-facts", found).with("note", found.progress())),
+                        found.organizerId(),
+                        "/inbox/activities/" + id));
+    }
+
+    /** The bot keeps the conversation, so that the resident can still sign up. Without an author, all staff are asked. */
+    private Mono<Void> passOn(Sent sent, String words, MessageContext context) {
+        Notice push = Notice.of("notice-remark")
+                .with("title", sent.title)
+                // By this, the push is erased with the resident.
+                .with("sender", context.sender().value())
+                .with("note", PersonalData.remove(words))
+                .with("page", address.get().map(here -> here + sent.page).orElse(""));
+        return remarks.add(sent.subject, sent.author, context.messageId())
+                .then(notifications.sendToStaff(sent.author, push))
+                .then(sent.author == null ? residents.handOver(context.sender()) : Mono.empty());
+    }
+}

@@ -1,0 +1,90 @@
+package org.bandeng.conversation.reply;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.bandeng.conversation.Plan;
+import org.bandeng.conversation.TurnResult;
+import org.bandeng.conversation.state.StoredSubject;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.dialog.ReplyPart;
+import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.Repair;
+import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.policy.SubjectRule;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the subject of a message, shortens a repeated receipt and offers 另一件事. It works on the finished turn, so it holds for any
+ * script and feature.
+ *
+ * @param before the subject of the message before
+ */
+public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant now) {
+
+    public TurnResult applyTo(TurnResult result, Decision decision) {
+        StoredSubject subject = subjectOf(decision).orElse(null);
+        if (subject == null) {
+            return result.withState(result.after().withSubject(null));
+        }
+        Optional<StoredSubject> continued = Optional.ofNullable(before)
+                .filter(last ->
+                        last.ticket().equals(subject.ticket()) && Objects.equals(last.question(), subject.question()));
+        boolean repeated = subject.added()
+                && plan.subject() instanceof Subject.OfTicket about
+                && !about.ours()
+                && about.ticket().isOpen()
+                && continued.filter(StoredSubject::added).isPresent();
+        TurnResult reply = repeated ? shortened(result) : result;
+        if (plan.offersOtherMatter(decision) && !result.reply().isEmpty()) {
+            return offering(reply, decision)
+                    .withState(result.after().withSubject(subject.withOtherMatter(plan.text())));
+        }
+        String earlier = continued.map(StoredSubject::otherMatter).orElse("");
+        return reply.withState(result.after().withSubject(subject.withOtherMatter(earlier)));
+    }
+
+    /** A new report needs no memory, because its dialog or its ticket says when it was talked about. */
+    private Optional<StoredSubject> subjectOf(Decision decision) {
+        Subject subject = plan.subject();
+        if (decision.commands().stream().anyMatch(plan.situation()::startsReport)) {
+            return Optional.empty();
+        }
+        boolean added = SubjectRule.onlyAdds(decision);
+        Optional<String> ticket = decision.commands().stream()
+                .filter(FollowUpCommand.class::isInstance)
+                .map(command -> ((FollowUpCommand) command).ticket().number())
+                .findFirst()
+                .or(() -> subject instanceof Subject.OfTicket about
+                        ? Optional.of(about.ticket().number())
+                        : Optional.empty());
+        return ticket.map(number -> new StoredSubject(number, null, now, added, ""))
+                .or(() -> Optional.ofNullable(subject)
+                        .map(other -> new StoredSubject(
+                                "",
+                                other instanceof Subject.OfFeature about ? about.question() : null,
+                                now,
+                                added,
+                                "")));
+    }
+
+    private TurnResult shortened(TurnResult result) {
+        TurnResult rest = result.without(ReplyPart.Kind.HINT);
+        return rest.parts().stream().anyMatch(part -> part.is(ReplyPart.Kind.RECEIPT))
+                ? rest.without(ReplyPart.Kind.RECEIPT)
+                        .with(plan.situation().texts().part(ReplyPart.Kind.RECEIPT, "noted-again", Map.of()))
+                : rest;
+    }
+
+    /** It replaces the hint of a note's script, and is none itself, because a long reply would lose it. */
+    private TurnResult offering(TurnResult result, Decision decision) {
+        NotificationTexts texts = plan.situation().texts();
+        String words =
+                texts.words(Repair.OTHER_MATTER).words().stream().findFirst().orElse("");
+        boolean noted = decision.commands().stream().anyMatch(FollowUpCommand.Comment.class::isInstance);
+        return (noted ? result.without(ReplyPart.Kind.HINT) : result)
+                .with(texts.part(ReplyPart.Kind.ADVICE, "other-matter-offer", Map.of("text", words)));
+    }
+}

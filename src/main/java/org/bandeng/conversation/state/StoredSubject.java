@@ -1,0 +1,28 @@
+package org.bandeng.conversation.state;
+
+import java.time.Duration;
+import java.time.Instant;
+import lombok.With;
+import org.bandeng.interpreter.Subject;
+import org.bandeng.notification.ChatQuestion;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The subject of a resident's last message.
+ *
+ * @param ticket its number; empty if the subject is no ticket
+ * @param question null if the subject is no feature's message
+ * @param added whether the message only added to the subject
+ * @param otherMatter the latest added words that might be another matter; empty if there are none
+ */
+public record StoredSubject(
+        String ticket,
+        @Nullable ChatQuestion question,
+        Instant at,
+        boolean added,
+        @With String otherMatter) {
+
+    public Subject.Latest latest(Instant now) {
+        return new Subject.Latest(ticket, question, false, Duration.between(at, now), otherMatter);
+    }
+}

@@ -1,0 +1,41 @@
+package org.bandeng.interpreter;
+
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+
+/** Changes every text in a record and in the records and lists that it holds. So a new command cannot forget one of its fields. */
+final class RecordTexts {
+
+    private RecordTexts() {}
+
+    @SuppressWarnings("unchecked") // The copy has the class of the original, or is a list where that is one.
+    static <T> T change(T value, UnaryOperator<String> change) {
+        if (value instanceof String text) {
+            return (T) change.apply(text);
+        }
+        if (value instanceof List<?> list) {
+            return (T) list.stream().map(each -> change(each, change)).toList();
+        }
+        return value instanceof Record ? (T) copy(value, change) : value;
+    }
+
+    private static Object copy(Object original, UnaryOperator<String> change) {
+        RecordComponent[] components = original.getClass().getRecordComponents();
+        try {
+            @Nullable Object[] values = new Object[components.length];
+            for (int i = 0; i < components.length; i++) {
+                Object value = components[i].getAccessor().invoke(original);
+                values[i] = value == null ? null : change(value, change);
+            }
+            Class<?>[] types =
+                    Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
+            return BeanUtils.instantiateClass(original.getClass().getDeclaredConstructor(types), values);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("Cannot copy " + original.getClass(), e);
+        }
+    }
+}

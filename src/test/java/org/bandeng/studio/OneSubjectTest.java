@@ -1,0 +1,147 @@
+package org.bandeng.studio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bandeng.interpreter.ForcedReadings.RELEASE;
+
+import java.util.List;
+import java.util.Map;
+import org.bandeng.conversation.TurnResult;
+import org.bandeng.dialog.DialogAction;
+import org.bandeng.interpreter.CommandBuilder;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Words belong to their subject unless there is evidence of another matter. */
+class OneSubjectTest {
+
+    private final ForcedConversation talk = new ForcedConversation(RELEASE, Map.of());
+
+    @ParameterizedTest
+    @CsvSource({
+        "12号楼后面工地深夜施工扰民, 工地的灯光整夜照着，居民无法入睡",
+        "12号楼后面工地深夜施工扰民, 严重影响小区居民生活",
+        "6号楼楼下棋牌室半夜太吵, 想问下这家店有没有营业执照？",
+        "9号楼旁边的工地夜里打桩, 我要投诉幸福里旁边的工地，夜里打桩噪音扰民，老人睡不好",
+        "1号楼1单元楼道堆了杂物, 找物业也没用，需要你们派人来看下，谢谢",
+        "7号楼的饭店油烟太大, 我是这个小区的业主，买房的时候开发商说楼下不会开餐饮",
+        "东门的垃圾好几天没人清, 清运车每天凌晨四点来，轰隆隆的声音要响半个多小时，周围几栋楼的住户没有一个不被吵醒的"
+    })
+    void anExplanationStaysOnTheTicket(String report, String words) {
+        talk.say(report);
+
+        TurnResult result = talk.say(words);
+
+        assertThat(talk.opened()).isEmpty();
+        assertThat(talk.done.toString()).contains(words).doesNotContain("Prioritize", "BindHome");
+        assertThat(result.after().dialogState().top()).isNull();
+        assertThat(result.after().confirmation()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"START, 0.65", "START, 1", "ASK, 0.65", "ASK, 1"})
+    void itStaysWhateverAModelGuesses(Verb verb, double probability) {
+        String words = "清运车每天凌晨四点来，轰隆隆的声音要响半个多小时，周围几栋楼的住户没有一个不被吵醒的";
+        talk.say("东门的垃圾好几天没人清");
+
+        TurnResult result = talk.say(words, forced -> new CommandBuilder(forced.situation(), forced.message())
+                .build(List.of(new Label(verb, "", "", words)), probability)
+                .orElseThrow());
+
+        assertThat(talk.done).contains(new DialogAction.AddToTicket(SimulatedTickets.NUMBER, words));
+        assertThat(result.reply()).contains("另一件事");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "另外楼道的窗户从去年冬天起就关不严，一下雨墙皮就往下掉，找了好几回都没人来看, facilities",
+        "电梯也坏了, elevator",
+        "5号楼2单元门口的垃圾已经一个多星期没有人来清理了，味道很大，大家都绕着走, sanitation",
+        "电梯按钮失灵, elevator"
+    })
+    void evidenceBeginsAnotherMatter(String words, String category) {
+        talk.say("3号楼2单元楼道灯坏了");
+
+        talk.say(words);
+
+        assertThat(talk.opened()).extracting(DialogAction.OpenTicket::category).containsExactly(category);
+    }
+
+    @Test
+    void theOfferRegistersTheWordsWithoutTheirBeingTypedAgain() {
+        talk.say("12号楼后面工地深夜施工扰民");
+        assertThat(talk.say("工地的灯光整夜照着，居民无法入睡").reply()).contains("另一件事");
+        assertThat(talk.say("是盖商场的工地").reply()).isEqualTo("这句也记上了。");
+
+        talk.say("另一件事");
+        talk.say("12号楼后面");
+
+        assertThat(talk.opened()).singleElement().satisfies(ticket -> assertThat(ticket.words())
+                .startsWith("工地的灯光整夜照着"));
+    }
+
+    @Test
+    void withoutSuchWordsTheCommandAsksForThem() {
+        talk.say("3号楼2单元楼道灯坏了");
+
+        assertThat(talk.say("另一件事").reply()).contains("请说");
+        talk.say("3号楼2单元楼道窗户关不上");
+
+        assertThat(talk.opened())
+                .extracting(ticket -> ticket.category() + " " + ticket.summary())
+                .containsExactly("facilities 3号楼2单元楼道窗户关不上");
+    }
+
+    @Test
+    void aPlaceWithItsStoryAnswersWhere() {
+        talk.say("想装个充电桩太难了");
+
+        talk.say("地下车库，我租的固定车位，租了两年");
+
+        assertThat(talk.opened())
+                .extracting(ticket -> ticket.category() + " " + ticket.placeText())
+                .containsExactly("ev-charging 幸福里地下车库");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"全小区，请尽快解决, 幸福里", "每栋楼都有, 幸福里", "喷水池旁边，请尽快解决, 喷水池旁边", "这个事情已经拖了很久了大家都很生气, ''"})
+    void aSentenceIsNoPlace(String answer, String place) {
+        talk.say("垃圾没人清");
+
+        talk.say(answer);
+        if (talk.opened().isEmpty()) {
+            talk.say("希望你们赶紧处理一下不要再拖了");
+        }
+
+        assertThat(talk.opened()).extracting(DialogAction.OpenTicket::placeText).containsExactly(place);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2号楼后院有人违建，盖了三层, 幸福里2号楼", "7号楼的饭店油烟太大, 幸福里7号楼", "挨着2号楼的5号楼1单元门禁坏了, 幸福里5号楼1单元"})
+    void thePlaceIsReadWithoutAQuestion(String report, String place) {
+        talk.say(report);
+
+        assertThat(talk.opened()).extracting(DialogAction.OpenTicket::placeText).containsExactly(place);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"打错了", "不好意思，说错了"})
+    void aReportThatIsTakenBackIsNotRegistered(String words) {
+        talk.say("楼道灯坏了");
+
+        talk.say(words);
+
+        assertThat(talk.say(words).reply()).contains("不报了吗");
+        assertThat(talk.opened()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"物业在不", "停", "坏"})
+    void wordsWithoutAMatterOpenNothing(String words) {
+        assertThat(talk.say(words).reply()).contains("请说");
+        assertThat(talk.opened()).isEmpty();
+    }
+}

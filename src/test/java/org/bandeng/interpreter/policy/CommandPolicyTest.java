@@ -36,6 +36,7 @@ class CommandPolicyTest {
     private static final Map<String, String> SITUATIONS = Map.of(
             "none", "'tickets':[]",
             "open", "'tickets':[" + LAMP + "}]",
+            "older", "'tickets':[" + LAMP.replace("1m", "2h") + "}]",
             "two", "'tickets':[" + LAMP + "},{'ref':'t2','script':'elevator','words':'电梯坏了','told':'3m'}]",
             "survey", "'tickets':[" + LAMP + ",'status':'resolved','survey':true}]",
             "withdrawn", "'tickets':[" + LAMP + ",'status':'withdrawn'}]",
@@ -56,12 +57,12 @@ class CommandPolicyTest {
             two       | 啥时候来           | ASK_ABOUT:when t1 0.5; ASK_ABOUT:when t2 0.5 | ListTickets
             open      | 是5号楼1单元       | RELOCATE t1 0.9                      | Relocate
             open      | 是5号楼1单元       | RELOCATE t1 0.5; COMMENT t1 0.3      | confirm RELOCATE [t1]
-            open      | 今晚还有暴雨       | COMMENT t1 0.6; RAISE_PRIORITY t1 0.3 | RaisePriority
-            open      | 今晚还有暴雨       | COMMENT t1 0.8; RAISE_PRIORITY t1 0.1 | Comment
+            open      | 今晚还有暴雨       | COMMENT t1 0.6; RAISE_PRIORITY t1 0.3 | Comment
+            older     | 今晚还有暴雨       | COMMENT t1 0.6; RAISE_PRIORITY t1 0.3 | RaisePriority
+            older     | 今晚还有暴雨       | COMMENT t1 0.8; RAISE_PRIORITY t1 0.1 | Comment
             none      | 我住5号楼1单元 楼上漏水 | SET_HOME - 1                    | Start
             none      | 我住5号楼1单元501  | SET_HOME - 1                         | SetHome
             open      | 门禁刷不开         | COMMENT t1 0.6; START - 0.4          | Start
-            open      | 今晚还有暴雨       | COMMENT t1 0.6; RAISE_PRIORITY t1 0.3 | RaisePriority
             open      | 今晚还有暴雨       | COMMENT t1 0.8; RAISE_PRIORITY t1 0.1 | Comment
             none      | 我住5号楼1单元 楼上漏水 | SET_HOME - 1                    | Start
             none      | 我住5号楼1单元501  | SET_HOME - 1                         | SetHome

@@ -79,6 +79,9 @@ class LearnedInterpreterTest {
                         situation, message, LearnedInterpreter.shipped().read(situation, message))
                 .decide().commands().stream()
                         .anyMatch(command -> command instanceof GeneralCommand.Ask
+                                || (command instanceof GeneralCommand.AnswerQuestions asked
+                                        && asked.questions().stream()
+                                                .anyMatch(each -> each.topic() == AskedQuestion.Topic.GENERAL))
                                 || (command instanceof DialogCommand.Start start
                                         && RELEASE.scripts()
                                                 .named(start.script())

@@ -17,12 +17,13 @@ final class AssigneeSteps {
     private AssigneeSteps() {}
 
     static List<StepKind> all() {
-        return Stream.of(inChat(), onPhonePage()).flatMap(List::stream).toList();
+        return Stream.of(inChat(), onPhonePage(), leave()).flatMap(List::stream).toList();
     }
 
     private static List<StepKind> inChat() {
         return List.of(
                 own("accept", 8, TicketState::isOffered, "accept").does(move -> command(move, "接单", "")),
+                own("type-choice", 3, TicketState::isOffered, "").does(move -> !move.says("1").isEmpty()),
                 own("tap-accept", 6, TicketState::isOffered, "accept")
                         .does(move -> move.tapsOffered("work:accept", "接单")),
                 StepKind.of("colleague-accepts", 4)
@@ -65,6 +66,22 @@ final class AssigneeSteps {
                         .does(move -> submits(move, "visit", "step=cancel")),
                 own("page-resolve", 3, TicketState::isTaken, "resolve")
                         .does(move -> submits(move, "resolve", "words=已经修好了")));
+    }
+
+    private static List<StepKind> leave() {
+        String[] stewards = Person.codes(Person.Role.STEWARD);
+        return List.of(
+                StepKind.of("take-leave", 2).by(stewards).with("1", "3", "9").does(AssigneeSteps::takesLeave),
+                StepKind.of("end-leave", 1).by(stewards).does(move -> {
+                    move.town().grantsLeave(move.actor(), move.town().now());
+                    return !move.says("销假").isEmpty();
+                }));
+    }
+
+    private static boolean takesLeave(Move move) {
+        LocalDateTime back = move.town().now().toLocalDate().plusDays(Long.parseLong(move.value())).atStartOfDay();
+        move.town().grantsLeave(move.actor(), back);
+        return !move.says("请假 %d月%d日".formatted(back.getMonthValue(), back.getDayOfMonth())).isEmpty();
     }
 
     private static StepKind own(String name, int weight, Predicate<TicketState> suits, String event) {

@@ -9,7 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Each colleague knows which tickets are theirs, also those that are only offered, with their place, visit and deadline. */
+/** Each colleague knows which tickets are theirs, also those that are only offered, with their place, visit and deadline, unless news is still on its way. */
 final class AssigneesAreTold implements Invariant {
 
     private static final List<Person> COLLEAGUES =
@@ -28,7 +28,10 @@ final class AssigneesAreTold implements Invariant {
                     update(belief, person, has, ticket, outcome);
                     BiConsumer<String, String> differs = (what, detail) -> violations.accept(
                             outcome.violation("the assignee is not told the " + what, ticket, person + " " + detail));
-                    if (has) {
+                    if (outcome.awaits(person, ticket)) {
+ continue;
+ }
+ if (has) {
                         compare(belief, person, ticket, outcome.now(), differs);
                     } else if (known.remove(person).assignee != null) {
                         differs.accept("end of the job", belief.describe("that it is theirs", ticket.status()));
@@ -39,8 +42,11 @@ final class AssigneesAreTold implements Invariant {
     }
 
     private static void update(Belief belief, Person person, boolean has, TicketState ticket, Outcome outcome) {
-        for (String text : outcome.told(person, ticket)) {
-            Wording wording = new Wording(text, outcome.now());
+        for (Arrival arrival : outcome.told(person, ticket)) {
+ if (arrival.template()) {
+ sees(belief, has ? person : null, ticket);
+ }
+ Wording wording = arrival.wording();
             belief.read(wording, ticket, ticket.place());
             if (wording.releasesAssignee()) {
                 belief.assignee = null;
@@ -49,22 +55,20 @@ final class AssigneesAreTold implements Invariant {
             }
         }
         if (outcome.isOwnStep(person, ticket) && !outcome.eventsOf(ticket).isEmpty()) {
-            seesOwnChange(belief, has ? person : null, ticket);
+            sees(belief, has ? person : null, ticket);
         }
     }
 
-    private static void seesOwnChange(Belief belief, @Nullable Person assignee, TicketState ticket) {
-        belief.assignee = assignee;
-        belief.place = ticket.place();
-        belief.visit = ticket.visit();
-        belief.learnDeadline(ticket);
+    private static void sees(Belief belief, @Nullable Person assignee, TicketState ticket) {
+        belief.looksUp(ticket, ticket.place());
+ belief.assignee = assignee;
     }
 
     private static void compare(
             Belief belief, Person person, TicketState ticket, LocalDateTime now, BiConsumer<String, String> differs) {
         if (belief.assignee == null) {
             differs.accept("job", belief.describe("nothing", "theirs"));
-            seesOwnChange(belief, person, ticket);
+            sees(belief, person, ticket);
         }
         belief.comparePlace(ticket.place(), differs);
         belief.compareVisit(ticket, now, differs);

@@ -86,6 +86,15 @@ final class Belief {
         }
     }
 
+    /** Takes everything from the ticket's page. */
+    void looksUp(TicketState ticket, String actualPlace) {
+        open = ticket.isOpen();
+        place = actualPlace;
+        visit = ticket.visit();
+        assignee = ticket.assignee();
+        learnDeadline(ticket);
+    }
+
     void learnDeadline(TicketState ticket) {
         deadline = ticket.isTaken() ? Told.exactly(ticket.deadline()) : null;
         acceptBy = ticket.isOffered() ? Told.exactly(ticket.due()) : null;

@@ -46,7 +46,7 @@ final class DeadlinesFollowTheRules implements Invariant {
             if (!outcome.eventsOf(ticket).isEmpty() || !ticket.equals(outcome.former(ticket))) {
                 checkDeadline(ticket, outcome, violations);
             }
-            if (outcome.step().kind().equals("wait")
+            if (outcome.timePasses()
                     && !outcome.events().isEmpty()
                     && !ticket.due().isAfter(outcome.now())) {
                 violations.accept(outcome.violation("a deadline passes and nothing happens", ticket, ticket));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** One run from the first morning. It takes steps, and checks all invariants after each. */
 final class Month {
 
-    static final Map<String, StepKind> KINDS = Stream.of(ResidentSteps.all(), AssigneeSteps.all(), OfficeSteps.all())
+    static final Map<String, StepKind> KINDS = Stream.of(ResidentSteps.all(), AssigneeSteps.all(), OfficeSteps.all(), WorldSteps.all())
             .flatMap(List::stream)
             .collect(Collectors.toMap(StepKind::name, kind -> kind, (one, other) -> one, LinkedHashMap::new));
 
@@ -22,6 +22,10 @@ final class Month {
             new ResidentsAreTold(),
             new AssigneesAreTold(),
             new OutagesAreTold(),
+new NothingOutdatedArrives(),
+new AnswersFollowQuestions(),
+new SomebodyHasTheJob(),
+new ReportsAreKept(),
             new TicketsAreLookedAfter(),
             new DeadlinesFollowTheRules(),
             new MessagesAreAnswered(),
@@ -29,6 +33,7 @@ final class Month {
             new StatisticsAddUp());
     private final Map<Long, String> labels = new LinkedHashMap<>();
     private Map<Long, TicketState> tickets = Map.of();
+    private List<SentMessage> waiting = List.of();
 
     /**
      * What a step has come to.
@@ -46,6 +51,10 @@ final class Month {
         Map<String, TicketState> labelled = new LinkedHashMap<>();
         labels.forEach((id, label) -> labelled.put(label, tickets.get(id)));
         return labelled;
+    }
+
+    boolean isWeChatFailing() {
+        return town.weChat().isFailing();
     }
 
     boolean hasOutage() {
@@ -86,7 +95,10 @@ final class Month {
     }
 
     private Outcome observe(Step step, @Nullable Person actor, @Nullable TicketState ticket) {
+        Map<Person, List<Arrival>> arrived = town.deliver();
         Records records = town.records();
+        List<SentMessage> late = records.sentOf(waiting);
+        waiting = records.undelivered();
         Map<Long, TicketState> before = tickets;
         tickets = records.tickets();
         long subject = ticket == null ? 0 : ticket.id();
@@ -95,7 +107,7 @@ final class Month {
             labels.put(subject, step.ticket());
         }
         return new Outcome(
-                town, step, actor, subject, before, tickets, records.newEvents(), records.newMessages(), town.turns());
+                town, step, actor, subject, before, tickets, records.newEvents(), new Traffic(records.newMessages(), arrived, late, waiting), town.turns());
     }
 
     private static @Nullable Person actor(Step step, @Nullable TicketState ticket) {
@@ -118,13 +130,15 @@ final class Month {
                         Stream.of(outcome.now() + " " + Step.format(List.of(outcome.step())) + " "
                                 + outcome.events().values()),
                         outcome.turns().stream().map(turn -> "    from " + turn.person() + ": " + turn.words()),
-                        outcome.messages().stream().map(message -> "    to %s: %s"
-                                .formatted(
-                                        Objects.toString(message.to(), "the caller"),
-                                        message.text()
-                                                .replaceAll("\n?<a .*</a>", "")
-                                                .replace('\n', ' '))))
+                        outcome.traffic().arrived().entrySet().stream().flatMap(phone -> phone.getValue().stream()
+ .map(arrival -> line("to " + phone.getKey(), arrival.text()))),
+ outcome.messages().stream().filter(outcome.traffic().waiting()::contains)
+ .map(message -> line("waits for " + Objects.toString(message.to(), "the caller"), message.text())))
                 .flatMap(lines -> lines)
                 .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private static String line(String whom, String text) {
+        return "    %s: %s".formatted(whom, text.replaceAll("\n?<a .*</a>", "").replace('\n', ' '));
     }
 }

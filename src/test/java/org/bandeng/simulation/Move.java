@@ -52,9 +52,9 @@ record Move(Town town, Person actor, TicketState ticket, String value, Map<Strin
         return town.building(value.substring(0, 1)) + value.substring(2) + "单元";
     }
 
-    /** Taps a choice of the latest message about the ticket that has offered it to the actor. */
+    /** Taps a choice of the latest message about the ticket that has reached the actor with it. */
     boolean tapsOffered(String command, String caption) {
-        Optional<String> choice = town.records().offeredChoice(town.residentId(actor), ticket.id(), command);
+        Optional<String> choice = town.offeredChoice(actor, ticket, command);
         choice.ifPresent(id -> taps(id, caption));
         return choice.isPresent();
     }

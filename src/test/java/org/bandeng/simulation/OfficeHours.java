@@ -1,12 +1,31 @@
 package org.bandeng.simulation;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+import java.time.LocalDate;
+import java.time.DayOfWeek;
 import java.time.LocalDateTime;
 import java.util.stream.Stream;
 
-/** Counts the shipped office hours minute by minute, which is slow but plainly right. It knows no holidays. */
+/** Counts the shipped office hours minute by minute, which is slow but plainly right. */
 final class OfficeHours {
 
+    private static final Set<LocalDate> HOLIDAYS = Stream.concat(days("2026-09-25", 3), days("2026-10-01", 7)).collect(Collectors.toSet());
+    private static final LocalDate WORKING_SATURDAY = LocalDate.parse("2026-10-10");
+
     private OfficeHours() {}
+
+    private static Stream<LocalDate> days(String first, int count) {
+        return Stream.iterate(LocalDate.parse(first), day -> day.plusDays(1)).limit(count);
+    }
+
+    /** Returns the weekday whose hours a day has. */
+    static DayOfWeek countsAs(LocalDate day) {
+        if (day.equals(WORKING_SATURDAY)) {
+            return DayOfWeek.MONDAY;
+        }
+        return HOLIDAYS.contains(day) ? DayOfWeek.SUNDAY : day.getDayOfWeek();
+    }
 
     /** Returns the time at which so many minutes have been worked; around the clock if {@code always}. */
     static LocalDateTime after(LocalDateTime start, long minutes, boolean always) {
@@ -23,11 +42,11 @@ final class OfficeHours {
                 .count();
     }
 
-    private static boolean isOpen(LocalDateTime time) {
+    static boolean isOpen(LocalDateTime time) {
         int minute = time.getHour() * 60 + time.getMinute();
         boolean morning = minute >= 9 * 60 && minute < 12 * 60;
         boolean afternoon = minute >= 14 * 60 && minute < 17 * 60 + 30;
-        return switch (time.getDayOfWeek()) {
+        return switch (countsAs(time.toLocalDate())) {
             case SUNDAY -> false;
             case SATURDAY -> morning;
             default -> morning || afternoon;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What the clerk and the administrator do in the inbox, what the API clients do, and the passing of time. */
+/** What the clerk and the administrator do in the inbox, and what the API clients do. */
 final class OfficeSteps {
 
     static final String CALLER_PHONE = "13900001111";
@@ -83,12 +83,9 @@ final class OfficeSteps {
                         .with("3@0", "3@0", "5@0", "3@1")
                         .does(OfficeSteps::announces),
                 StepKind.of("end-outage", 8).by(CLERK).does(OfficeSteps::endsOutage),
-                StepKind.of("leave", 1)
+                StepKind.of("quit", 1)
                         .with(Person.ZHAO.code(), Person.QIAN.code())
-                        .does(OfficeSteps::leaves),
-                StepKind.of("wait", 18)
-                        .with("PT5M", "PT20M", "PT1H", "PT2H", "PT5H", "P1D", "P1D", "P3D", "P8D")
-                        .does(move -> move.town().passes(Duration.parse(move.value()))));
+                        .does(OfficeSteps::quits));
     }
 
     private static List<StepKind> api() {
@@ -208,7 +205,7 @@ final class OfficeSteps {
                 && town.submits(move.actor(), "/inbox/outages/" + running.get().id() + "/restore");
     }
 
-    private static boolean leaves(Move move) throws Exception {
+    private static boolean quits(Move move) throws Exception {
         Town town = move.town();
         Person person = Person.of(move.value());
         if (town.isGone(person) || !town.submits(null, "/inbox/staff/" + town.staffId(person) + "/left")) {

@@ -1,5 +1,6 @@
 package org.bandeng.simulation;
 
+import java.util.stream.Stream;
 import java.time.LocalDateTime;
 import java.util.Collection;
 import java.util.List;
@@ -20,7 +21,7 @@ record Outcome(
         Map<Long, TicketState> before,
         Map<Long, TicketState> after,
         Map<Long, List<String>> events,
-        List<SentMessage> messages,
+        Traffic traffic,
         List<Town.Turn> turns) {
 
     LocalDateTime now() {
@@ -48,15 +49,34 @@ record Outcome(
         return person != null && person == actor && subject == ticket.id();
     }
 
-    /** Returns what a person was told about a ticket, in order. A caller is told only what staff get a row for. */
-    List<String> told(@Nullable Person person, TicketState ticket) {
-        return messages.stream()
-                .filter(message -> person == null
-                        ? message.residentId() == ticket.reporterId() && message.byTelephone()
-                        : message.to() == person)
-                .map(message -> message.about(ticket))
-                .filter(text -> !text.isEmpty())
-                .toList();
+    List<SentMessage> messages() {
+        return traffic.written();
+    }
+
+    /** Returns what has reached a person about a ticket, in order. A caller is told what staff get a row for. */
+    List<Arrival> told(@Nullable Person person, TicketState ticket) {
+        Stream<Arrival> all = person == null
+                ? messages().stream()
+                        .filter(message -> message.residentId() == ticket.reporterId() && message.byTelephone())
+                        .map(message -> new Arrival(message.about(ticket), false, now()))
+                : traffic.arrived().getOrDefault(person, List.of()).stream().map(each -> each.about(ticket));
+        return all.filter(arrival -> !arrival.text().isEmpty()).toList();
+    }
+
+    /** Returns whether news of a ticket is still on its way to a person, which staff can see. */
+    boolean awaits(@Nullable Person person, TicketState ticket) {
+        return person != null
+                && traffic.waiting().stream()
+                        .anyMatch(message -> message.to() == person && !message.about(ticket).isEmpty());
+    }
+
+    boolean isToldOrAwaits(@Nullable Person person, TicketState ticket) {
+        return !told(person, ticket).isEmpty() || awaits(person, ticket);
+    }
+
+    /** Returns whether the clock has moved and the jobs have run. */
+    boolean timePasses() {
+        return step.kind().startsWith("wait");
     }
 
     Violation violation(String rule, TicketState ticket, Object detail) {

@@ -25,12 +25,9 @@ final class Records {
             from ticket t left join place p on p.id = t.place_id left join place building on building.id = p.parent_id
             left join place compound on compound.id = building.parent_id order by t.id""";
 
-    /** Stands in for WeChat, which takes every message that is due. */
     private static final String MESSAGES = """
-            with sent as (update delivery set status = 'sent', channel = 'service', sent_at = due_at, attempts = 1
-                where status = 'pending' and due_at <= ?)
             select m.id, m.resident_id, m.ticket_id, m.notice, m.content, m.facts::text, d.important, m.created_at
-            from message m left join delivery d on d.message_id = m.id where m.id > ? and m.direction = 'out' order by m.id""";
+            from message m left join delivery d on d.message_id = m.id where m.direction = 'out' and %s order by m.id""";
 
     private final JdbcTemplate database;
     private final SimulatedClock clock;
@@ -88,8 +85,25 @@ final class Records {
     }
 
     List<SentMessage> newMessages() {
-        List<SentMessage> messages = database.query(
-                MESSAGES,
+        List<SentMessage> messages = messages("m.id > ?", lastMessage);
+        messages.forEach(message -> lastMessage = message.id());
+        return messages;
+    }
+
+    /** Returns the messages that staff see as not delivered. */
+    List<SentMessage> undelivered() {
+        return messages("d.status in ('pending', 'sending', 'held', 'unconfirmed')");
+    }
+
+    /** Returns those of the messages that have been sent by now, as they were sent. */
+    List<SentMessage> sentOf(List<SentMessage> waiting) {
+        Object ids = waiting.stream().mapToLong(SentMessage::id).toArray();
+        return waiting.isEmpty() ? List.of() : messages("d.status = 'sent' and d.channel in ('service', 'passive') and m.id = any(?)", ids);
+    }
+
+    private List<SentMessage> messages(String condition, Object... values) {
+        return database.query(
+                MESSAGES.formatted(condition),
                 (row, index) -> new SentMessage(
                         row.getLong("id"),
                         row.getLong("resident_id"),
@@ -100,10 +114,7 @@ final class Records {
                         row.getString("facts"),
                         row.getBoolean("important"),
                         time(row, "created_at")),
-                now(),
-                lastMessage);
-        messages.forEach(message -> lastMessage = message.id());
-        return messages;
+                values);
     }
 
     Map<Long, List<String>> newEvents() {
@@ -121,20 +132,6 @@ final class Records {
 
     boolean hasDueTickets() {
         return database.queryForObject("select exists (select from ticket where due_at <= ?)", Boolean.class, now());
-    }
-
-    Optional<String> offeredChoice(long resident, long ticket, String command) {
-        return database
-                .queryForList(
-                        "select choices from message where resident_id = ? and ticket_id = ? and choices is not null order by id desc",
-                        String.class,
-                        resident,
-                        ticket)
-                .stream()
-                .flatMap(String::lines)
-                .filter(choice -> choice.startsWith(command))
-                .map(choice -> choice.split("\t", 2)[0])
-                .findFirst();
     }
 
     long placeId(String building) {

@@ -1,5 +1,6 @@
 package org.bandeng.simulation;
 
+import java.util.Optional;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -16,7 +17,7 @@ final class ResidentSteps {
     private ResidentSteps() {}
 
     static List<StepKind> all() {
-        return Stream.of(reports(), visits(), followUps()).flatMap(List::stream).toList();
+        return Stream.of(reports(), visits(), followUps(), ofNeighbours(), typedAnswers()).flatMap(List::stream).toList();
     }
 
     private static List<StepKind> reports() {
@@ -26,7 +27,7 @@ final class ResidentSteps {
                 report("report-today", 2).does(move -> reports(move, stairwell(move) + "门口消防通道被车堵住了")),
                 report("report-emergency", 2).does(move -> reports(move, flat(move) + "水管爆了，水止不住")),
                 report("report-dispute", 2).does(move -> reports(move, stairwell(move) + "楼上302每天半夜吵")),
-                StepKind.of("join", 6)
+                StepKind.of("join", 12)
                         .on(ticket -> ticket.isOpen() && ticket.category().equals("lighting"))
                         .by(RESIDENTS)
                         .causing("join")
@@ -85,6 +86,30 @@ final class ResidentSteps {
                         .does(ResidentSteps::rates));
     }
 
+    private static List<StepKind> ofNeighbours() {
+        return List.of(
+                joined("neighbour-withdraws", 3).does(move -> answered(move.says("撤回 " + move.number()))),
+                joined("neighbour-corrects", 3).with(Move.STAIRWELLS).does(move -> writes(move, "地址说错了，是" + move.stairwell())),
+                own("withdraw-shared", 6, ResidentSteps::isShared, "").does(move -> answered(move.says("撤回 " + move.number()))),
+                own("correct-shared", 6, ResidentSteps::isShared, "").with(Move.STAIRWELLS).does(move -> writes(move, "说错了，是" + move.stairwell())));
+    }
+
+    /** People also type these when they have not seen the question, because they mean something else. */
+    private static List<StepKind> typedAnswers() {
+        return List.of(
+                own("type-score", 10, ticket -> ticket.is("resolved"), "rate").with("5", "5", "2").does(move -> answered(move.says(move.value()))),
+                own("type-yes", 10, ResidentSteps::isAsked, "schedule/visit-agreed").does(move -> answered(move.says("可以"))),
+                StepKind.of("read-messages", 12).by(Person.codes(Person.Role.RESIDENT, Person.Role.STEWARD)).does(move -> answered(move.says("消息"))));
+    }
+
+    private static StepKind joined(String name, int weight) {
+        return StepKind.of(name, weight).on(ResidentSteps::isShared).by(StepKind.FOLLOWER);
+    }
+
+    private static boolean isShared(TicketState ticket) {
+        return ticket.isOpen() && !ticket.followers().isEmpty();
+    }
+
     private static StepKind report(String name, int weight) {
         return StepKind.of(name, weight).by(RESIDENTS).causing("open");
     }
@@ -118,7 +143,8 @@ final class ResidentSteps {
     }
 
     private static boolean rates(Move move) {
-        String answer = move.taps("rate:" + move.number() + ":" + move.value(), move.value());
+        Optional<String> choice = move.town().offeredChoice(move.actor(), move.ticket(), "rate:" + move.number() + ":" + move.value());
+        String answer = choice.map(id -> move.taps(id, move.value())).orElse("");
         if (answer.contains("回复“没有”")) {
             move.says(move.value().equals("2") ? "三楼的还是不亮" : "没有");
         }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place, visit, assignee and deadline that a reporter was last told are the ticket's. A follower is told neither the visit nor
+ * The place, visit, assignee and deadline that last reached a reporter are the ticket's, unless news is still on its way. A follower is told neither the visit nor
  * the room. A caller without WeChat is told only the visit and the outcome.
  */
 final class ResidentsAreTold implements Invariant {
@@ -36,11 +36,12 @@ final class ResidentsAreTold implements Invariant {
                 present.add(reader);
                 Belief belief = beliefs.computeIfAbsent(reader, key -> atFirst(person, ticket));
                 update(belief, person, ticket, outcome);
-                if (overdueAgain
-                        || (restartsOften(ticket, outcome)
-                                && !outcome.told(person, ticket).isEmpty())) {
-                    belief.learnDeadline(ticket);
-                }
+                if (overdueAgain || (overdue.contains(ticket.id()) && outcome.isToldOrAwaits(person, ticket))) {
+ belief.learnDeadline(ticket);
+ }
+ if (outcome.awaits(person, ticket)) {
+ continue;
+ }
                 String who = person == null ? "a caller" : person == ticket.reporter() ? "the reporter" : "a follower";
                 compare(
                         belief,
@@ -92,8 +93,11 @@ final class ResidentsAreTold implements Invariant {
         if (person == null && outcome.had(ticket, "schedule/visit-agreed")) {
             belief.visit = ticket.visit();
         }
-        for (String text : outcome.told(person, ticket)) {
-            Wording wording = new Wording(text, outcome.now());
+        for (Arrival arrival : outcome.told(person, ticket)) {
+ if (arrival.template()) {
+ belief.looksUp(ticket, placeFor(person, ticket));
+ }
+ Wording wording = arrival.wording();
             belief.read(wording, ticket, placeFor(person, ticket));
             belief.open = ticket.isOpen();
 

@@ -39,7 +39,7 @@ final class SecretsAreKept implements Invariant {
                         "a viewer reads a room in a dispute or a number", outcome.subject(), turn.answer()));
             }
         }
-        if (outcome.step().kind().equals("wait")) {
+        if (outcome.timePasses()) {
             checkErasure(outcome, violations);
         }
     }

@@ -10,8 +10,8 @@ final class SimulatedClock extends Clock {
 
     static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
 
-    /** A Monday. The next public holiday is eleven weeks away. */
-    static final LocalDateTime START = LocalDateTime.parse("2026-10-12T09:00");
+    /** The Monday before the Mid-Autumn Festival, which the week of National Day follows. */
+    static final LocalDateTime START = LocalDateTime.parse("2026-09-21T09:00");
 
     private volatile LocalDateTime now = START;
 

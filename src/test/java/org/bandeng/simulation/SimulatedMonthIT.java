@@ -88,7 +88,7 @@ class SimulatedMonthIT {
         StepChooser chooser = new StepChooser(seed, month);
         List<Step> steps = new ArrayList<>();
         while (steps.size() < length) {
-            Step step = chooser.next();
+            Step step = steps.isEmpty() ? StepChooser.first(seed) : chooser.next();
             steps.add(step);
             Month.Result result = month.take(step);
             tried.merge(step.kind(), 1, Integer::sum);

@@ -1,5 +1,6 @@
 package org.bandeng.simulation;
 
+import org.bandeng.support.ShippedDialogs;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.DueJob;
 import org.bandeng.directory.importer.DirectoryImportService;
-import org.bandeng.notification.OutboxRelay;
 import org.bandeng.support.DatabaseSnapshot;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
@@ -37,8 +37,8 @@ import org.springframework.util.ReflectionUtils;
 import reactor.core.publisher.Mono;
 
 /**
- * The whole program, which does nothing by itself: its jobs run when the simulation says so, and its outgoing messages stay in the
- * outbox. It serves any number of months.
+ * The whole program, which does nothing by itself: its jobs run and its messages leave when the simulation says so.
+ * It serves any number of months.
  */
 final class SimulatedProgram implements AutoCloseable {
 
@@ -46,16 +46,9 @@ final class SimulatedProgram implements AutoCloseable {
     private static final Pattern IDLE_JOBS = Pattern.compile(
             "org\\.bandeng\\.(community\\.settings|publishing|conversation\\.correction|wechat|media|api|inbox)\\..*");
 
-    private static final String PEOPLE = """
-            name,role,scope,rank,duty
-            赵师傅,物业维修,幸福里,1,
-            钱师傅,物业维修,幸福里,2,
-            孙师傅,物业维修,幸福里,3,
-            陈秀英,红管家,幸福里,1,
-            """;
-
     final TestProgram program;
     final SimulatedClock clock;
+    final SimulatedWeChat weChat;
     final JdbcTemplate database;
     final Map<Person, Long> staffIds = new EnumMap<>(Person.class);
     final EntryPoints entryPoints;
@@ -103,15 +96,20 @@ final class SimulatedProgram implements AutoCloseable {
     SimulatedProgram() throws Exception {
         program = TestProgram.start(
                 PreparedData.directory(),
-                List.of(Parts.class),
-                TestEnvironment.arguments(
+                List.of(Parts.class, SimulatedWeChat.Parts.class),
+"--bandeng.public-url=" + TestEnvironment.PUBLIC_URL,
+"--bandeng.dialogs.path=" + ShippedDialogs.copyInto(TestEnvironment.temporary()),
+"--bandeng.conversation.broadcast-from=00:00",
+"--bandeng.conversation.broadcast-until=23:59:59.999",
+"--bandeng.community.name=幸福里社区",
+"--bandeng.community.import=src/main/resources/community/demo.csv",
                         "--bandeng.wechat.compatible=true",
                         "--bandeng.job-interval=1d",
                         "--bandeng.session.longest=36500d",
                         "--bandeng.conversation.rate-limit=1000000",
-                        "--bandeng.api.rate-limit=1000000"));
+                        "--bandeng.api.rate-limit=1000000");
         program.bean(ThreadPoolTaskScheduler.class).stop();
-        program.bean(OutboxRelay.class).stop();
+        weChat = new SimulatedWeChat(program);
         clock = program.bean(SimulatedClock.class);
         jobs = program.bean(DueJobs.class).find();
         connection = new SingleConnectionDataSource(program.openDatabase(), true);
@@ -124,7 +122,7 @@ final class SimulatedProgram implements AutoCloseable {
 
     private void hireStaff() {
         program.bean(DirectoryImportService.class)
-                .importFiles(List.of(new DirectoryImportService.NamedFile("people.csv", PEOPLE)))
+                .importFiles(List.of(new DirectoryImportService.NamedFile("people.csv", Shift.peopleFile())))
                 .block();
         for (Person person : Person.withRole(Person.Role.HANDLER, Person.Role.DISPATCHER, Person.Role.VIEWER)) {
             StaffMember.Role role = StaffMember.Role.valueOf(person.role.name());
@@ -146,6 +144,7 @@ final class SimulatedProgram implements AutoCloseable {
         program.bean(PlaceRepository.class).invalidateCache();
         program.bean(AreaRoleRepository.class).invalidateCache();
         program.bean(WorkloadListener.class).reload().block();
+        weChat.reset(database);
     }
 
     void runJobs() {

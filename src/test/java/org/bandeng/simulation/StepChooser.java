@@ -34,6 +34,12 @@ final class StepChooser {
         this.month = month;
     }
 
+    /** Returns the step that chooses the kind of account. */
+    static Step first(long seed) {
+        List<String> kinds = WorldSteps.ACCOUNT.values();
+        return new Step(WorldSteps.ACCOUNT.name(), Step.NONE, Step.NONE, kinds.get(Math.floorMod(seed, kinds.size())));
+    }
+
     Step next() {
         last = Stream.generate(() -> attempt(any(BY_WEIGHT)))
                 .flatMap(Optional::stream)
@@ -57,7 +63,12 @@ final class StepChooser {
             return open < MOST_OPEN_TICKETS ? List.of("t" + ++reports) : List.of();
         }
         if (kind.suits() == null) {
-            return !kind.name().equals("end-outage") || month.hasOutage() ? List.of(Step.NONE) : List.of();
+            boolean possible = switch (kind.name()) {
+ case "end-outage" -> month.hasOutage();
+ case "wechat-recovers" -> month.isWeChatFailing();
+ default -> true;
+ };
+ return possible ? List.of(Step.NONE) : List.of();
         }
         // Only one's own last action can be undone.
         if (kind.name().equals("undo")) {

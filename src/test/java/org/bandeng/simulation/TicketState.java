@@ -67,6 +67,19 @@ record TicketState(
         return isOpen() && visit != null;
     }
 
+    /** Returns whether the shipped rules give it to a repairer or the 红管家, rather than to the community. */
+    boolean isEverydayJob() {
+        return !List.of("property-mgmt", "illegal-building", "policy-question", "praise", "other").contains(category);
+    }
+
+    int priority() {
+        return urgent ? 2 : today ? 1 : 0;
+    }
+
+    boolean isReportOf(Person person) {
+        return reporter == person || followers.contains(person);
+    }
+
     boolean isDispute() {
         return List.of("noise", "neighbour-dispute").contains(category);
     }

@@ -48,7 +48,7 @@ final class TicketsAreLookedAfter implements Invariant {
                 "the dispatchers are not told of an emergency",
                 ticket.urgent()
                         && outcome.had(ticket, "open")
-                        && outcome.told(Person.DISPATCHER, ticket).isEmpty());
+                        && !outcome.isToldOrAwaits(Person.DISPATCHER, ticket));
         faults.put(
                 "somebody is told that a job has gone to another while nobody has it",
                 ticket.isOffered()
@@ -74,7 +74,7 @@ final class TicketsAreLookedAfter implements Invariant {
                         && outcome.step().kind().endsWith("set-visit")
                         && !before.proposedBy().equals("resident")
                         && ticket.deadline().isAfter(before.deadline())
-                        && outcome.told(Person.DISPATCHER, ticket).isEmpty());
+                        && !outcome.isToldOrAwaits(Person.DISPATCHER, ticket));
         faults.put("two visits at one time get no warning", newVisit && clashes(ticket, outcome) && !warns(outcome));
     }
 

@@ -1,5 +1,6 @@
 package org.bandeng.simulation;
 
+import java.util.stream.Stream;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -15,19 +16,19 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
-import org.bandeng.support.TestResident;
 import org.jspecify.annotations.Nullable;
 
 /** The people of one month, and their ways into the program. */
 final class Town {
 
-    /** Later, holidays would move the deadlines. */
+    /** The simulation knows the holidays only until then. */
     private static final LocalDateTime LAST_DAY = SimulatedClock.START.plusDays(55);
 
     private final SimulatedProgram simulated;
-    private final Map<Person, TestResident> phones = new EnumMap<>(Person.class);
+    private final Map<Person, Handset> phones = new EnumMap<>(Person.class);
     private final Map<Person, Long> residentIds = new EnumMap<>(Person.class);
     private final Set<Person> gone = new HashSet<>();
+    private final Map<Person, LocalDateTime> awayUntil = new EnumMap<>(Person.class);
     private final Map<String, String> buildings = new HashMap<>(Map.of("3", "3号楼", "5", "5号楼"));
     private final Records records;
     private final List<Turn> turns = new ArrayList<>();
@@ -41,10 +42,10 @@ final class Town {
         this.simulated = simulated;
         simulated.reset();
         for (Person person : EnumSet.complementOf(EnumSet.of(Person.AUDITOR))) {
-            TestResident phone = TestResident.of(simulated.program);
+            Handset phone = simulated.weChat.newHandset();
             phones.put(person, phone);
             if (person.role == Person.Role.RESIDENT) {
-                phone.event("subscribe", "");
+                phone.follows();
             } else {
                 phone.says("绑定 "
                         + bean(LinkCodes.class)
@@ -56,6 +57,7 @@ final class Town {
                     simulated.database.queryForObject(
                             "select id from resident where open_id = ?", Long.class, phone.openId()));
         }
+        deliver();
         records = new Records(simulated, residentIds);
     }
 
@@ -84,6 +86,43 @@ final class Town {
         return gone.contains(person);
     }
 
+    void grantsLeave(Person person, LocalDateTime until) {
+        awayUntil.put(person, until);
+    }
+
+    boolean isAway(@Nullable Person person, LocalDateTime time) {
+        return time.isBefore(awayUntil.getOrDefault(person, time));
+    }
+
+    /** Returns those whose job a ticket is, and who work at a time. */
+    Stream<Person> onDutyFor(TicketState ticket, LocalDateTime time) {
+        return Shift.fitting(ticket)
+                .filter(shift -> shift.covers(time))
+                .map(Shift::person)
+                .filter(person -> !isGone(person) && !isAway(person, time));
+    }
+
+    /** Returns whether anybody could work on a ticket at a time. */
+    boolean isStaffed(TicketState ticket, LocalDateTime time) {
+        return OfficeHours.isOpen(time) || onDutyFor(ticket, time).findAny().isPresent();
+    }
+
+    SimulatedWeChat weChat() {
+        return simulated.weChat;
+    }
+
+    /** Lets WeChat take what is due, and returns what each phone has received since the last call. */
+    Map<Person, List<Arrival>> deliver() {
+        simulated.weChat.deliver();
+        Map<Person, List<Arrival>> arrived = new EnumMap<>(Person.class);
+        phones.forEach((person, phone) -> arrived.put(person, phone.read()));
+        return arrived;
+    }
+
+    Optional<String> offeredChoice(Person person, TicketState ticket, String start) {
+        return phones.get(person).offeredChoice(ticket, start);
+    }
+
     void loses(Person person) {
         gone.add(person);
     }
@@ -103,6 +142,7 @@ final class Town {
             return false;
         }
         simulated.clock.set(now().plus(time));
+        simulated.weChat.endBlocks();
         simulated.runJobs();
         if (records.hasDueTickets()) {
             simulated.runJobs();
@@ -119,7 +159,7 @@ final class Town {
     }
 
     void unfollows(Person person) {
-        phones.get(person).event("unsubscribe", "");
+        phones.get(person).unfollows();
         loses(person);
     }
 

@@ -109,6 +109,22 @@ record Wording(String text, LocalDateTime now) {
         return text.contains(person.fullName);
     }
 
+    boolean names(LocalDateTime visit) {
+        return ANY_VISIT.matcher(text).results().anyMatch(found -> date(found.group(1), found.group(2)).equals(visit.toLocalDate()));
+    }
+
+    boolean offersJob() {
+        return text.contains("派给您一单");
+    }
+
+    boolean asksForRating() {
+        return text.contains("办得怎么样") || text.contains("等您评价");
+    }
+
+    boolean asksForVisit() {
+        return text.contains("您方便吗") || text.contains("您能去吗");
+    }
+
     boolean saysNobodyHasIt() {
         return NOBODY_HAS_IT.matcher(text).find();
     }

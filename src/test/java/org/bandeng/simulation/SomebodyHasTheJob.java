@@ -1,0 +1,87 @@
+package org.bandeng.simulation;
+
+import java.time.LocalDateTime;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A ticket is offered once a fitting colleague is on duty, goes only where there are people, and is due only while somebody works. */
+final class SomebodyHasTheJob implements Invariant {
+
+    private static final Set<String> BY_HAND = Set.of("dispatch", "api-assign", "hand-over", "escalate", "undo");
+
+    /** Who has declined a ticket, let its time pass or been relieved of it. */
+    private final Map<Long, Set<Person>> hadTheirTurn = new HashMap<>();
+
+    /** The tickets that went up on purpose or after failed work. The repairers below are not asked again. */
+    private final Set<Long> raised = new HashSet<>();
+
+    private final Set<String> reported = new HashSet<>();
+
+    @Override
+    public void check(Outcome outcome, Consumer<Violation> violations) {
+        for (TicketState ticket : outcome.tickets()) {
+            remember(ticket, outcome);
+            if (ticket.isOpen()) {
+                faults(ticket, outcome).forEach((rule, broken) -> {
+                    if (broken && reported.add(ticket.id() + rule)) {
+                        violations.accept(outcome.violation(rule, ticket, ticket));
+                    }
+                });
+            }
+        }
+    }
+
+    private void remember(TicketState ticket, Outcome outcome) {
+        TicketState before = outcome.former(ticket);
+        boolean byHand = BY_HAND.contains(outcome.step().kind()) && outcome.subject() == ticket.id();
+        Set<Person> had = hadTheirTurn.computeIfAbsent(ticket.id(), id -> new HashSet<>());
+        if (byHand || outcome.had(ticket, "reopen|.*/(declined|not-accepted|not-resolved|unreached)")) {
+            had.add(before.assignee());
+            // Within one step, a failed alert may pass an emergency through several hands.
+            outcome.messages().stream()
+                    .filter(message -> message.ticketId() == ticket.id() && message.notice().equals("work-offered"))
+                    .map(SentMessage::to)
+                    .filter(person -> person != ticket.assignee())
+                    .forEach(had::add);
+        }
+        if (!ticket.level().equals(before.level()) && (byHand || outcome.had(ticket, "reopen|escalate/not-resolved"))) {
+            raised.add(ticket.id());
+        }
+    }
+
+    private Map<String, Boolean> faults(TicketState ticket, Outcome outcome) {
+        Town town = outcome.town();
+        TicketState before = outcome.former(ticket);
+        boolean byHand = BY_HAND.contains(outcome.step().kind());
+        Map<String, Boolean> faults = new LinkedHashMap<>();
+        faults.put(
+                "a ticket lies unoffered while a fitting colleague is on duty",
+                outcome.timePasses()
+                        && ticket.assigneeId() == 0
+                        && !raised.contains(ticket.id())
+                        && ticket.isEverydayJob()
+                        && town.onDutyFor(ticket, outcome.now()).anyMatch(person -> !hadTheirTurn.get(ticket.id()).contains(person)));
+        faults.put("a ticket climbs to a level without people", ticket.level().equals("street") && !before.level().equals("street") && !byHand);
+        faults.put(
+                "a job is offered to somebody who is away",
+                ticket.isOffered()
+                        && town.isAway(ticket.assignee(), outcome.now())
+                        && ((!byHand && (before == ticket || before.assignee() != ticket.assignee()))
+                                || (outcome.step().kind().equals("take-leave") && outcome.actor() == ticket.assignee())));
+        LocalDateTime promised = before == ticket || !ticket.due().equals(before.due()) ? ticket.due() : null;
+        faults.put(
+                "an hour is promised at which nobody works",
+                promised != null
+                        && !ticket.urgent()
+                        && !ticket.is("waiting")
+                        && ticket.visit() == null
+                        && ticket.isOffered()
+                        && Stream.of(promised, promised.minusMinutes(1)).noneMatch(time -> town.isStaffed(ticket, time)));
+        return faults;
+    }
+}

@@ -174,16 +174,15 @@ class ClosedLoopIT {
 
         goOnUntil(number, Duration.ofDays(1), "escalate system");
         assertThat(row(number)).containsEntry("level", "community");
-        goOnUntil(number, Duration.ofDays(1), "escalate system");
-        assertThat(row(number)).containsEntry("level", "street").containsEntry("office", "街道办事处");
         goOnUntil(number, Duration.ofDays(3), "overdue system");
+        assertThat(row(number)).as("nobody of the street is in the directory").containsEntry("level", "community");
 
         assertThat(program.rows(
                         "select e.cause from ticket_event e join ticket t on t.id = e.ticket_id where e.type = 'escalate' and t.number = "
                                 + number))
                 .extracting(event -> event.get("cause"))
                 .as("every escalation has its cause")
-                .containsExactly("not-accepted", "not-accepted", "not-accepted");
+                .containsExactly("not-accepted", "not-accepted");
         wangFang.does(TicketAction.ACCEPT, number, "");
         assertThat(told(number, "accepted")).contains("王芳已接单");
     }

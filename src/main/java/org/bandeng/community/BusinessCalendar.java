@@ -29,7 +29,7 @@ import org.bandeng.yaml.YamlMap;
  * @param holidays days on which the office is closed, regardless of the weekday
  * @param workdays days that have Monday's hours, regardless of the weekday
  */
-public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> holidays, Set<LocalDate> workdays) {
+public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> holidays, Set<LocalDate> workdays) implements OpeningHours {
 
     /** How far ahead to search for the next opening. */
     private static final int DAYS_AHEAD = 30;
@@ -71,6 +71,7 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
     }
 
     /** Returns a day's hours, allowing for holidays and make-up workdays. */
+    @Override
     public List<Hours> hoursOn(LocalDate day) {
         if (workdays.contains(day)) {
             return week.getOrDefault(DayOfWeek.MONDAY, List.of());

@@ -93,9 +93,14 @@ public final class RoleAssignments {
 
     /** Whether anybody who can be notified has a title at a place, on duty or not. */
     public boolean isHeldAt(String title, Reach reach, @Nullable Place place, PlaceDirectory directory) {
+        return holdersAt(title, reach, place, directory).findAny().isPresent();
+    }
+
+    /** Returns those who can be notified and have a title at a place, on duty or not. */
+    public Stream<StaffId> holdersAt(String title, Reach reach, @Nullable Place place, PlaceDirectory directory) {
         return roles(title)
-                .filter(post -> post.holder().isReachable())
-                .anyMatch(post -> distance(post, reach, place, directory).isPresent());
+                .filter(post -> post.holder().isReachable() && distance(post, reach, place, directory).isPresent())
+                .map(post -> post.holder().id());
     }
 
     /**

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param calendar the opening hours
  */
-public record WorkingTime(BusinessCalendar calendar) {
+public record WorkingTime(OpeningHours calendar) {
 
     /** The search limit. A calendar that is closed for longer is misconfigured, and no deadline may depend on it. */
     private static final int DAYS_AHEAD = 400;

@@ -37,7 +37,7 @@ class Reassignments {
                         assignmentPolicy.manual(ticket, ticketCommand.level(), ticketCommand.assignee())));
             case DECLINE -> nextInLine(ticket, ticketCommand, assignmentPolicy);
             case ESCALATE ->
-                Mono.justOrEmpty(assignmentPolicy.above(ticket))
+                Mono.justOrEmpty(assignmentPolicy.aboveByHand(ticket))
                         .map(ticketCommand::withAssignment)
                         .switchIfEmpty(Mono.error(() -> new IllegalTicketActionException(
                                 ticket, ticketCommand.action(), ticketCommand.actor())));
@@ -105,12 +105,23 @@ class Reassignments {
                 .orElseGet(() -> because.withAssignment(assignmentPolicy.manual(ticket, null, null))));
     }
 
+    /** Only the deadlines of a matter for today depend on who is on duty. */
+    Mono<Deadlines> deadlinesFor(Ticket ticket) {
+        return ticket.isForToday()
+                ? loadAssignmentPolicy().map(policy -> policy.deadlinesFor(AssignmentPolicy.RoutingCriteria.of(ticket)))
+                : Mono.fromSupplier(this::deadlines);
+    }
+
+    private Deadlines deadlines() {
+        return new Deadlines(rules.routing(), rules.calendar(), clock.getZone());
+    }
+
     Mono<AssignmentPolicy> loadAssignmentPolicy() {
         return places.directory()
                 .zipWith(
                         areaRoles.assignments(),
                         (directory, assignments) -> new AssignmentPolicy(
-                                new Deadlines(rules.routing(), rules.calendar(), clock.getZone()),
+deadlines(),
                                 directory,
                                 assignments,
                                 community.office(),

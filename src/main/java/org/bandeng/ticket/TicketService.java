@@ -22,7 +22,6 @@ import org.bandeng.ticket.appointment.AppointmentChange;
 import org.bandeng.ticket.appointment.AppointmentService;
 import org.bandeng.ticket.routing.AssignmentPolicy;
 import org.bandeng.ticket.routing.AssignmentPolicy.RoutingCriteria;
-import org.bandeng.ticket.routing.Deadlines;
 import org.bandeng.ticket.routing.RoutingRules;
 import org.bandeng.ticket.staff.MentionException;
 import org.bandeng.ticket.survey.ResolutionFeedback;
@@ -236,7 +235,8 @@ public class TicketService {
                 .loadAssignmentPolicy()
                 .map(assignmentPolicy -> new Outlook(
                         ticket,
-                        assignmentPolicy.officeAbove(ticket).orElse(""),
+                        assignmentPolicy.above(ticket).map(Assignment::office).orElse(""),
+assignmentPolicy.aboveByHand(ticket).isPresent(),
                         assignmentPolicy.candidates(ticket),
                         assignmentPolicy.now()));
     }
@@ -244,10 +244,11 @@ public class TicketService {
     /**
      * The options for escalating or reassigning a ticket.
      *
-     * @param officeAbove the office that gets the ticket if it stalls; empty at the highest level
+     * @param officeAbove the office that gets the ticket if it stalls; empty at the highest level that has people
+     * @param escalatable whether a person can pass it up
      * @param people the possible assignees for its place, nearest first
      */
-    public record Outlook(Ticket ticket, String officeAbove, List<StaffMember> people, Instant now) {
+    public record Outlook(Ticket ticket, String officeAbove, boolean escalatable, List<StaffMember> people, Instant now) {
         public Outlook {
             people = List.copyOf(people);
         }
@@ -399,7 +400,7 @@ public class TicketService {
     }
 
     private Mono<Ticket> write(Ticket ticket, TicketCommand ticketCommand) {
-        return Mono.fromCallable(() -> lifecycle().apply(ticket, ticketCommand, now()))
+        return reassignments.deadlinesFor(ticket).map(deadlines -> new Lifecycle(deadlines).apply(ticket, ticketCommand, now()))
                 .flatMap(next -> save(next, ticketCommand));
     }
 
@@ -407,10 +408,6 @@ public class TicketService {
         return store.update(next, ticketCommand.action())
                 .then(recordEvent(next, ticketCommand))
                 .thenReturn(next);
-    }
-
-    private Lifecycle lifecycle() {
-        return new Lifecycle(new Deadlines(rules.routing(), rules.calendar(), clock.getZone()));
     }
 
     private Mono<Void> recordEvent(Ticket ticket, TicketCommand command) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 record Arrival(String text, boolean template, LocalDateTime written) {
 
-    private static final Pattern NUMBER = Pattern.compile("(?<!还约了)编号 ([0-9]+)");
+    private static final Pattern NUMBER = Pattern.compile("(?<!还约了|（同)编号 ([0-9]+)");
     private static final Pattern STAMP = Pattern.compile("(?m)^【([0-9]{2}-[0-9]{2}) ([0-9]{2}):([0-9]{2})】");
 
     /** Splits a bubble into the reply and the waiting messages that it carries. */

@@ -1,5 +1,6 @@
 package org.bandeng.simulation;
 
+import java.util.function.Predicate;
 import java.time.LocalDateTime;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -80,7 +81,7 @@ final class DeadlinesFollowTheRules implements Invariant {
 
     private Set<LocalDateTime> possibleLimits(TicketState ticket, Outcome outcome) {
         LocalDateTime now = outcome.now();
-        boolean always = ticket.urgent() || ticket.today();
+        Predicate<LocalDateTime> counts = time -> ticket.urgent() || (ticket.today() ? outcome.town().isStaffed(ticket, time) : OfficeHours.isOpen(time));
         Set<LocalDateTime> possible = new HashSet<>(limits.getOrDefault(ticket.id(), Set.of()));
         boolean paused = List.of("resident", "parts").contains(ticket.waitsFor());
         if (paused) {
@@ -92,7 +93,7 @@ final class DeadlinesFollowTheRules implements Invariant {
             LocalDateTime since = pausedSince.remove(ticket.id());
             if (since != null && outcome.had(ticket, "resume")) {
                 possible = possible.stream()
-                        .map(limit -> OfficeHours.after(now, minutesLeft(since, limit, ticket), always))
+                        .map(limit -> end(now, minutesLeft(since, limit, ticket, counts), ticket, counts))
                         .collect(Collectors.toCollection(HashSet::new));
             }
             pausedWithVisit.remove(ticket.id());
@@ -101,7 +102,7 @@ final class DeadlinesFollowTheRules implements Invariant {
             int usual =
                     ticket.category().equals("policy-question") ? WORKING_DAY_MINUTES : HOURS.get(ticket.level()) * 60;
             int minutes = ticket.urgent() ? URGENT_HOURS * 60 : ticket.today() ? TODAY_HOURS * 60 : usual;
-            possible.add(OfficeHours.after(now, minutes, always));
+            possible.add(end(now, minutes, ticket, counts));
         }
         // A limit that has passed behind a visit would escalate the ticket at once, so some time is left to agree on
         // another.
@@ -112,15 +113,23 @@ final class DeadlinesFollowTheRules implements Invariant {
                         || !Objects.equals(
                                 ticket.visitEnd(), outcome.former(ticket).visitEnd()))
                 && possible.stream().anyMatch(limit -> !limit.isAfter(now))) {
-            possible.add(OfficeHours.after(now, HOURS_AFTER_VISIT * 60L, always));
+            possible.add(end(now, HOURS_AFTER_VISIT * 60L, ticket, counts));
         }
         return possible;
     }
 
-    private long minutesLeft(LocalDateTime since, LocalDateTime limit, TicketState ticket) {
+    /** The limit of a matter for today runs by the clock, but ends while somebody works and leaves them up to four hours. */
+    private static LocalDateTime end(LocalDateTime now, long minutes, TicketState ticket, Predicate<LocalDateTime> counts) {
+        long worked = ticket.today()
+                ? Math.max(Math.min(minutes, HOURS_AFTER_VISIT * 60L), OfficeHours.minutesBetween(now, now.plusMinutes(minutes), counts))
+                : minutes;
+        return OfficeHours.after(now, worked, counts);
+    }
+
+    private long minutesLeft(LocalDateTime since, LocalDateTime limit, TicketState ticket, Predicate<LocalDateTime> counts) {
         return (ticket.visit() != null || pausedWithVisit.contains(ticket.id())) && !limit.isAfter(since)
                 ? HOURS_AFTER_VISIT * 60L
-                : OfficeHours.minutesBetween(since, limit, ticket.urgent() || ticket.today());
+                : OfficeHours.minutesBetween(since, limit, counts);
     }
 
     private LocalDateTime deadline(LocalDateTime limit, TicketState ticket) {

@@ -128,7 +128,7 @@ new ReportsAreKept(),
     private static String transcript(Outcome outcome) {
         return Stream.of(
                         Stream.of(outcome.now() + " " + Step.format(List.of(outcome.step())) + " "
-                                + outcome.events().values()),
+                                + outcome.tickets().stream().filter(ticket -> !outcome.eventsOf(ticket).isEmpty()).map(ticket -> ticket.number() + " " + outcome.eventsOf(ticket)).toList()),
                         outcome.turns().stream().map(turn -> "    from " + turn.person() + ": " + turn.words()),
                         outcome.traffic().arrived().entrySet().stream().flatMap(phone -> phone.getValue().stream()
  .map(arrival -> line("to " + phone.getKey(), arrival.text()))),

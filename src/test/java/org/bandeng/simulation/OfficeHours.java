@@ -1,5 +1,6 @@
 package org.bandeng.simulation;
 
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.Set;
 import java.time.LocalDate;
@@ -27,18 +28,18 @@ final class OfficeHours {
         return HOLIDAYS.contains(day) ? DayOfWeek.SUNDAY : day.getDayOfWeek();
     }
 
-    /** Returns the time at which so many minutes have been worked; around the clock if {@code always}. */
-    static LocalDateTime after(LocalDateTime start, long minutes, boolean always) {
+    /** Returns the time at which so many minutes have been worked. */
+    static LocalDateTime after(LocalDateTime start, long minutes, Predicate<LocalDateTime> counts) {
         LocalDateTime time = start;
         for (long left = minutes; left > 0; time = time.plusMinutes(1)) {
-            left -= always || isOpen(time) ? 1 : 0;
+            left -= counts.test(time) ? 1 : 0;
         }
         return time;
     }
 
-    static long minutesBetween(LocalDateTime start, LocalDateTime end, boolean always) {
+    static long minutesBetween(LocalDateTime start, LocalDateTime end, Predicate<LocalDateTime> counts) {
         return Stream.iterate(start, end::isAfter, time -> time.plusMinutes(1))
-                .filter(time -> always || isOpen(time))
+                .filter(counts)
                 .count();
     }
 

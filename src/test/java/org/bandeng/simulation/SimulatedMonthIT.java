@@ -29,6 +29,9 @@ class SimulatedMonthIT {
     /** Shrinking takes seconds for each kind of violation, so only the first few that match are shrunk. */
     private static final Pattern SHRUNK = Pattern.compile(System.getProperty("simulation.shrink", ""));
 
+    /** Prints every step, which is quicker than shrinking. */
+    private static final boolean VERBOSE = Boolean.getBoolean("simulation.verbose");
+
     private static final int MOST_SHRUNK = 12;
 
     /** A shorter run may miss a rare kind of step by chance. */
@@ -91,6 +94,9 @@ class SimulatedMonthIT {
             Step step = steps.isEmpty() ? StepChooser.first(seed) : chooser.next();
             steps.add(step);
             Month.Result result = month.take(step);
+            if (VERBOSE) {
+                System.out.printf("%d/%d %s", seed, steps.size(), result.transcript().get());
+            }
             tried.merge(step.kind(), 1, Integer::sum);
             if (result.tookEffect()) {
                 effective.merge(step.kind(), 1, Integer::sum);

@@ -49,7 +49,7 @@ final class SomebodyHasTheJob implements Invariant {
                     .filter(person -> person != ticket.assignee())
                     .forEach(had::add);
         }
-        if (!ticket.level().equals(before.level()) && (byHand || outcome.had(ticket, "reopen|escalate/not-resolved"))) {
+        if ((byHand && !ticket.level().equals(before.level())) || outcome.had(ticket, "reopen|escalate/not-resolved")) {
             raised.add(ticket.id());
         }
     }
@@ -80,7 +80,6 @@ final class SomebodyHasTheJob implements Invariant {
                         && !ticket.urgent()
                         && !ticket.is("waiting")
                         && ticket.visit() == null
-                        && ticket.isOffered()
                         && Stream.of(promised, promised.minusMinutes(1)).noneMatch(time -> town.isStaffed(ticket, time)));
         return faults;
     }

@@ -311,7 +311,7 @@ class TopicStoriesIT extends TownStories {
         program.bean(SlaJobs.class).run().block();
         assertThat(ticket(wall).assignee()).isEqualTo(wangFang.id());
         clock.becomes(due + "T18:01");
-        await("the escalation").until(() -> ticket(wall).level() == org.bandeng.ticket.Level.STREET);
+        await("the missed date").until(() -> !program.rows("select 1 from ticket_event where type = 'overdue' and ticket_id = " + ticket(wall).id().value()).isEmpty());
     }
 
     @Test

@@ -89,7 +89,7 @@ public class TicketFormatter {
     private String next(Ticket ticket, NotificationTexts texts) {
         return dialogs.release()
                 .config(Routing.class)
-                .above(ticket.level())
+                .nextWhenLate(ticket.level())
                 .map(level ->
                         texts.render("until-next", Map.of("next", texts.render("level-" + level.code(), Map.of()))))
                 .orElse("");

@@ -73,7 +73,7 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
         String notice = rule().getReporterNotice();
         return switch (rule()) {
             case OPENED, OPENED_WITHOUT_RULE -> when(event.actor().kind() == Actor.Kind.STAFF, notice);
-            case DISPATCHED, ESCALATED_AFTER_LEAVING -> when(!opensTicket(event), dispatched());
+            case DISPATCHED, ESCALATED_AFTER_LEAVING -> when(!opensTicket(event) && !keepsPromise(), dispatched());
             case HELD ->
                 notice + "-" + Objects.requireNonNull(after().waiting()).what().code();
             case RELOCATED -> when(movesPlace(), notice);
@@ -89,7 +89,7 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
     /** Returns the notice of a new assignee or deadline that the event's own does not name, or an empty string. */
     String consequenceToReporters() {
         boolean said = !toReporters().isEmpty() && !WITHOUT_DEADLINE.contains(rule());
-        if (said || !goesOn() || isLeftToWarnings()) {
+        if (said || keepsPromise() || !goesOn() || isLeftToWarnings()) {
             return "";
         }
         return isOfferedAnew() ? dispatched() : when(movesDeadline(), DEADLINE_CHANGED);
@@ -201,6 +201,11 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
                 && after().status().isOpen()
                 && !isInterim(event)
                 && rule() != ChangeRule.SCHEDULED;
+    }
+
+    /** The reporters know the office and the hour. That a shift has begun is not worth one of WeChat's few messages. */
+    private boolean keepsPromise() {
+        return event.cause() == ChangeReason.ROUTED && before().office().equals(after().office()) && !movesDeadline();
     }
 
     private boolean isOfferedAnew() {

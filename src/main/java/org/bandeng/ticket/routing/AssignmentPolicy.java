@@ -1,5 +1,10 @@
 package org.bandeng.ticket.routing;
 
+import org.bandeng.ticket.TicketStatus;
+import org.bandeng.community.StaffedHours;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.EnumSet;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -54,6 +59,10 @@ public record AssignmentPolicy(
             return RequestKind.of(category, summary);
         }
 
+        RoutingCriteria asPressing() {
+            return new RoutingCriteria(category, place, true, true, summary);
+        }
+
         boolean countsElapsedTime() {
             return urgent || today;
         }
@@ -62,12 +71,17 @@ public record AssignmentPolicy(
     /** A new assignment and its reason. */
     public record RoutingDecision(Assignment assignment, ChangeReason cause) {}
 
+    /** Returns the same policy at another time. */
+    public AssignmentPolicy at(Instant time) {
+        return new AssignmentPolicy(deadlines, directory, roles, communityOffice, time);
+    }
+
     /** Returns the assignment to the community's dispatchers, which applies until the ticket is dispatched. */
     public Assignment atDispatchers(RoutingCriteria criteria) {
         Routing.Limits limits = elapsedLimits(criteria).orElse(usualLimits(Level.COMMUNITY, criteria));
         Assignment assignment =
                 new Assignment(Level.COMMUNITY, office(Level.COMMUNITY, criteria), null, null, null, null);
-        return deadlines.assigned(assignment, limits, criteria.countsElapsedTime(), now);
+        return deadlinesFor(criteria).assigned(assignment, limits, criteria.countsElapsedTime(), now);
     }
 
     /** Returns the assignment under the routing rules, or empty if no rule matches. */
@@ -75,16 +89,42 @@ public record AssignmentPolicy(
         Optional<RoutingDecision> usual = byOwnRule(criteria);
         boolean hasPerson =
                 usual.map(decision -> decision.assignment.assignee()).isPresent();
-        return criteria.today() && !hasPerson ? personOnDuty(criteria).or(() -> usual) : usual;
+        return criteria.today() && !hasPerson ? personOnDuty(criteria, Set.of()).map(assignment -> new RoutingDecision(assignment, ChangeReason.TODAY)).or(() -> usual) : usual;
     }
 
     /** A matter for today must not lie with a closed office, so it goes to whoever would get an emergency there. */
-    private Optional<RoutingDecision> personOnDuty(RoutingCriteria criteria) {
-        return byOwnRule(new RoutingCriteria(criteria.category(), criteria.place(), true, true, criteria.summary()))
-                .map(RoutingDecision::assignment)
+    private Optional<Assignment> personOnDuty(RoutingCriteria criteria, Set<StaffId> asked) {
+        RoutingCriteria pressing = criteria.asPressing();
+        return route(pressing)
+                .flatMap(route -> atLevel(route.level(), pressing, asked).or(() -> above(route.level(), pressing, asked)))
+                .filter(assignment -> assignment.assignee() != null && !asked.contains(assignment.assignee()))
+                .map(assignment -> deadlinesFor(criteria).assigned(assignment, routing().today(), true, now));
+    }
+
+    /** Offers a ticket that lies with an office to somebody who is on duty now, from the level of its rule up to its own. */
+    public Optional<Assignment> offer(Ticket ticket, PastOffers past) {
+        RoutingCriteria criteria = RoutingCriteria.of(ticket);
+        return levelsOf(criteria, ticket.level())
+                .filter(level -> ticket.status() == TicketStatus.DISPATCHED && past.allows(level))
+                .map(level -> level == ticket.level() ? next(ticket, past.passed()) : atLevel(level, criteria, past.passed()))
+                .flatMap(Optional::stream)
                 .filter(assignment -> assignment.assignee() != null)
-                .map(assignment -> deadlines.assigned(assignment, routing().today(), true, now))
-                .map(assignment -> new RoutingDecision(assignment, ChangeReason.TODAY));
+                .findFirst()
+                .or(() -> Optional.of(criteria)
+                        .filter(RoutingCriteria::today)
+                        .flatMap(today -> personOnDuty(today, past.passed()))
+                        .filter(assignment -> past.allows(assignment.level())));
+    }
+
+    /** Returns the deadlines for a ticket. Those of a matter for today end only while somebody works who could be asked. */
+    public Deadlines deadlinesFor(RoutingCriteria criteria) {
+        if (!criteria.today() || criteria.urgent()) {
+            return deadlines;
+        }
+        Set<StaffId> people = Stream.of(criteria, criteria.asPressing())
+                .flatMap(each -> levelsOf(each, Level.COMMUNITY).flatMap(level -> peopleAt(level, each)))
+                .collect(Collectors.toSet());
+        return deadlines.within(new StaffedHours(deadlines.calendar(), roles, people));
     }
 
     /**
@@ -120,7 +160,7 @@ public record AssignmentPolicy(
         RoutingCriteria criteria = RoutingCriteria.of(ticket);
         return atLevel(ticket.level(), criteria, asked)
                 .filter(assignment -> assignment.assignee() != null)
-                .map(assignment -> deadlines.reassigned(
+                .map(assignment -> deadlinesFor(criteria).reassigned(
                         assignment.withDeadlines(null, null, ticket.assignment().limitAt()),
                         limits(ticket.level(), criteria),
                         criteria.countsElapsedTime(),
@@ -137,7 +177,7 @@ public record AssignmentPolicy(
                 .filter(assignment -> assignment.assignee() != null));
     }
 
-    /** Assigns the next higher level that has an assignee or office. Returns empty if there is none. */
+    /** Assigns the next higher level that has an assignee or an office with people. Returns empty if there is none. */
     public Optional<Assignment> above(Ticket ticket) {
         return above(ticket, Set.of());
     }
@@ -145,6 +185,11 @@ public record AssignmentPolicy(
     /** Assigns the next available higher level, preferring staff who have not declined the ticket. */
     public Optional<Assignment> above(Ticket ticket, Set<StaffId> declined) {
         return above(ticket.level(), RoutingCriteria.of(ticket), declined);
+    }
+
+    /** Like {@link #above(Ticket)}, but also to a street without people here. Whoever does that by hand tells the street themselves. */
+    public Optional<Assignment> aboveByHand(Ticket ticket) {
+        return above(ticket).or(() -> routing().above(ticket.level()).flatMap(level -> atLevel(level, RoutingCriteria.of(ticket), Set.of())));
     }
 
     /** Dispatches the ticket again at its level, preferring staff who have not declined it. */
@@ -169,7 +214,7 @@ public record AssignmentPolicy(
         }
         String office = same && which != Level.BUILDING ? ticket.office() : office(which, criteria);
         Instant resolveBy = same ? ticket.assignment().limitAt() : null;
-        return deadlines.reassigned(
+        return deadlinesFor(criteria).reassigned(
                 new Assignment(which, office, assignee, null, null, resolveBy),
                 limits(which, criteria),
                 criteria.countsElapsedTime(),
@@ -178,17 +223,12 @@ public record AssignmentPolicy(
 
     /** Restarts the deadlines of an overdue ticket at the highest level, or of one whose priority has changed. */
     public Assignment restartDeadlines(Ticket ticket) {
-        return deadlines.restarted(
+        return deadlinesFor(RoutingCriteria.of(ticket)).restarted(
                 ticket.assignment(),
                 ticket.status(),
                 limits(ticket.level(), RoutingCriteria.of(ticket)),
                 ticket.countsElapsedTime(),
                 now);
-    }
-
-    /** Returns the office of the next escalation level. */
-    public Optional<String> officeAbove(Ticket ticket) {
-        return routing().above(ticket.level()).map(level -> office(level, RoutingCriteria.of(ticket)));
     }
 
     /** Returns the possible assignees for the ticket's place, nearest first. */
@@ -204,12 +244,34 @@ public record AssignmentPolicy(
         Optional<Level> higher = routing().above(level);
         while (higher.isPresent()) {
             Optional<Assignment> assignment = atLevelAvoiding(higher.get(), criteria, declined);
-            if (assignment.isPresent()) {
+            if (assignment.isPresent() && hasPeople(higher.get(), criteria)) {
                 return assignment;
             }
             higher = routing().above(higher.get());
         }
         return Optional.empty();
+    }
+
+    /** The offices up to the community read the inbox. The street does only if somebody has its role. */
+    private boolean hasPeople(Level level, RoutingCriteria criteria) {
+        return level != Level.STREET || peopleAt(level, criteria).findAny().isPresent();
+    }
+
+    private Stream<StaffId> peopleAt(Level level, RoutingCriteria criteria) {
+        Reach reach = reach(level, criteria);
+        return titles(level, criteria, reach).stream()
+                .flatMap(List::stream)
+                .flatMap(title -> roles.holdersAt(title, reach, place(criteria), directory));
+    }
+
+    private Reach reach(Level level, RoutingCriteria criteria) {
+        return TradePolicy.isPackaged(level, role(level, criteria)) ? Reach.COMPOUND : Reach.OWN_AREA;
+    }
+
+    /** Returns the levels from that of the rule up to the given one. */
+    private Stream<Level> levelsOf(RoutingCriteria criteria, Level highest) {
+        Level lowest = route(criteria).map(Routing.Route::level).filter(level -> level.compareTo(highest) < 0).orElse(highest);
+        return EnumSet.range(lowest, highest).stream().filter(level -> level == lowest || level == highest || routing().levels().containsKey(level));
     }
 
     /** Assigns a level, preferring staff who have not declined. */
@@ -222,7 +284,7 @@ public record AssignmentPolicy(
     /** Returns the assignment at a level, or empty if it has neither an available assignee nor an office. */
     private Optional<Assignment> atLevel(Level level, RoutingCriteria criteria, Set<StaffId> asked) {
         Place place = place(criteria);
-        Reach reach = TradePolicy.isPackaged(level, role(level, criteria)) ? Reach.COMPOUND : Reach.OWN_AREA;
+        Reach reach = reach(level, criteria);
         StaffId assignee = titles(level, criteria, reach).stream()
                 .flatMap(equals ->
                         roles.onDutyFor(equals, reach, place, directory, deadlines.calendar(), local()).stream())
@@ -238,7 +300,7 @@ public record AssignmentPolicy(
             return Optional.empty();
         }
         Assignment assignment = new Assignment(level, officeOf(assignee, level, criteria), assignee, null, null, null);
-        return Optional.of(deadlines.assigned(assignment, limits(level, criteria), criteria.countsElapsedTime(), now));
+        return Optional.of(deadlinesFor(criteria).assigned(assignment, limits(level, criteria), criteria.countsElapsedTime(), now));
     }
 
     /** Returns the groups of titles and names that are asked at a level, in their order. */

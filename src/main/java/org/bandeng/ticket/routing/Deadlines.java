@@ -1,5 +1,8 @@
 package org.bandeng.ticket.routing;
 
+import org.bandeng.community.OpeningHours;
+import java.util.List;
+import java.util.Collections;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -16,13 +19,23 @@ import org.bandeng.ticket.routing.Routing.Limits;
  * Calculates deadlines in the office's working time, or in elapsed time for emergencies and matters for today.
  *
  * @param zone the office's time zone
+ * @param staffed the hours in which a limit in elapsed time may end
  */
-public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone) {
+public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone, OpeningHours staffed) {
 
     /** How long the work may take after a visit has ended, or has fallen away. */
     public static final Duration TIME_FOR_WORK = Duration.ofHours(4);
 
     private static final int ALL = 100;
+
+    /** Creates deadlines whose elapsed time may end at any hour, as an emergency's does. */
+    public Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone) {
+        this(routing, calendar, zone, BusinessCalendar.alwaysOpen());
+    }
+
+    Deadlines within(OpeningHours hours) {
+        return new Deadlines(routing, calendar, zone, hours);
+    }
 
     /** Starts the acceptance and resolution deadlines of a new assignment. */
     Assignment assigned(Assignment who, Limits limits, boolean elapsed, Instant now) {
@@ -102,7 +115,13 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone)
     }
 
     private Instant deadline(Duration limit, boolean elapsed, Instant now) {
-        return instant(time(elapsed).deadline(local(now), limit));
+        return instant(time(elapsed).deadline(local(now), elapsed ? staffedPart(limit, local(now)) : limit));
+    }
+
+    /** A limit that would end at night ends with the last shift instead. If that leaves too little time, it goes on in the next one. */
+    private Duration staffedPart(Duration limit, LocalDateTime from) {
+        Duration least = Collections.min(List.of(limit, TIME_FOR_WORK));
+        return Collections.max(List.of(least, time(true).between(from, from.plus(limit))));
     }
 
     /** Returns the reminder time, when the configured percentage of the time until the deadline has passed. */
@@ -115,7 +134,7 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone)
 
     /** Returns the working time to count in. Uses elapsed time if asked to, and for offices without opening hours. */
     private WorkingTime time(boolean elapsed) {
-        return new WorkingTime(elapsed || !calendar.hasHours() ? BusinessCalendar.alwaysOpen() : calendar);
+        return new WorkingTime(elapsed || !calendar.hasHours() ? staffed : calendar);
     }
 
     private LocalDateTime local(Instant instant) {

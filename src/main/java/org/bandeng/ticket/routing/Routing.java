@@ -189,6 +189,11 @@ public record Routing(
                 .findFirst();
     }
 
+    /** Returns the level to which a late ticket climbs by itself. A street without a role has nobody to hear of it. */
+    public Optional<Level> nextWhenLate(Level level) {
+        return above(level).filter(higher -> higher != Level.STREET || !settingsOf(higher).role().isEmpty());
+    }
+
     LevelSettings settingsOf(Level level) {
         return Objects.requireNonNull(
                 levels.getOrDefault(level, levels.getOrDefault(Level.COMMUNITY, DEFAULT.levels.get(Level.COMMUNITY))));

@@ -312,7 +312,7 @@ class TicketController {
                         ticket.allows(action) || action == TicketAction.RESOLVE && ticket.allows(TicketAction.ACCEPT))
                 .filter(action -> ManualActions.isPermitted(user.role(), user.id(), action, ticket))
                 .filter(action -> action != TicketAction.ESCALATE
-                        || !outlook.officeAbove().isEmpty())
+                        || outlook.escalatable())
                 .map(TicketAction::code)
                 .toList();
     }

@@ -1,0 +1,77 @@
+package org.bandeng.ticket;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
+import org.bandeng.community.ChangeFeed;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.RoleAssignments;
+import org.bandeng.data.DueJob;
+import org.bandeng.ticket.routing.AssignmentPolicy;
+import org.bandeng.ticket.routing.PastOffers;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Mono;
+
+/** Offers the tickets that lie with an office to those who have come on duty. */
+@Component
+@RequiredArgsConstructor
+@Slf4j
+public class OfferJob {
+
+    private final TicketRepository tickets;
+    private final TicketService ticketService;
+    private final Reassignments reassignments;
+    private final ResidentRepository residents;
+    private final ChangeFeed live;
+    private final TransactionalOperator transaction;
+
+    private volatile @Nullable Round last;
+
+    /** Who is on duty changes only with the minute or with the staff. */
+    private record Round(Instant minute, RoleAssignments roles) {}
+
+    @DueJob
+    public Mono<Void> run() {
+        return Mono.defer(reassignments::loadAssignmentPolicy).flatMap(policy -> {
+            Round round = new Round(policy.now().truncatedTo(ChronoUnit.MINUTES), policy.roles());
+            // Counted from the full minute, the time to accept ends when the resident was told that it would.
+            return round.equals(last) || round.roles.titles().isEmpty()
+                    ? Mono.empty()
+                    : offerAll(policy.at(round.minute)).then(Mono.fromRunnable(() -> last = round));
+        });
+    }
+
+    private Mono<Void> offerAll(AssignmentPolicy policy) {
+        return tickets.unassigned()
+                .filter(ticket -> policy.offer(ticket, PastOffers.NONE).isPresent())
+                .map(Ticket::number)
+                .collectList()
+                .flatMapIterable(numbers -> numbers)
+                .concatMap(number -> offer(number, policy)
+                        .doOnError(problem -> log.warn("Ticket {} could not be offered, trying again", number, problem))
+                        .onErrorComplete())
+                .then();
+    }
+
+    private Mono<Ticket> offer(TicketNumber number, AssignmentPolicy policy) {
+        return tickets.byNumber(number)
+                .flatMap(ticket -> residents.tryLock(ticket.resident()))
+                .flatMap(locked -> tickets.byNumber(number))
+                .filter(ticket -> ticket.assignee() == null && ticket.allows(TicketAction.ACCEPT))
+                .flatMap(ticket -> tickets.history(ticket)
+                        .collectList()
+                        .flatMap(history -> Mono.justOrEmpty(policy.offer(ticket, PastOffers.of(history))))
+                        .flatMap(next -> ticketService.apply(ticket, dispatch(next))))
+                .as(transaction::transactional)
+                .delayUntil(ticket -> live.publish(ticket.resident()));
+    }
+
+    private static TicketCommand dispatch(Assignment next) {
+        return TicketCommand.of(TicketAction.DISPATCH, Actor.SYSTEM, next.office())
+                .because(ChangeReason.ROUTED)
+                .withAssignment(next);
+    }
+}

@@ -20,12 +20,12 @@ public class AreaRoleRepository {
     private final Mono<RoleAssignments> current;
 
     AreaRoleRepository(
-            Sql sql, StaffContacts contacts, DirectoryCache cache, Workload workload, ScopeRepository scopes) {
+            Sql sql, StaffContacts contacts, DirectoryCache cache, Workload workload, ScopeRepository scopes, LeaveRepository leaves) {
         this.sql = sql;
         this.contacts = contacts;
         this.cache = cache;
-        this.current = cache.cached(Part.STAFF, () -> load().zipWhen(
-                        posts -> scopesOf(posts, scopes), (posts, seen) -> new RoleAssignments(posts, workload, seen)));
+        this.current = cache.cached(Part.STAFF, () -> load().flatMap(posts -> scopesOf(posts, scopes)
+                .flatMap(seen -> leaves.all().map(away -> new RoleAssignments(posts, workload, seen, away)))));
     }
 
     private static Mono<Map<StaffId, Scope>> scopesOf(List<AreaRole> posts, ScopeRepository scopes) {

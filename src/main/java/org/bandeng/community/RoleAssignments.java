@@ -36,6 +36,7 @@ public final class RoleAssignments {
     private final Map<StaffId, List<AreaRole>> byHolder;
     private final Workload workload;
     private final Map<StaffId, Scope> scopes;
+    private final Leaves leaves;
 
     /** Where a guard or a cleaner is asked. */
     public enum Reach {
@@ -50,6 +51,11 @@ public final class RoleAssignments {
 
     /** Creates a snapshot. A holder who is missing from the scopes is not restricted. */
     public RoleAssignments(Collection<AreaRole> posts, Workload workload, Map<StaffId, Scope> scopes) {
+        this(posts, workload, scopes, Leaves.NONE);
+    }
+
+    public RoleAssignments(Collection<AreaRole> posts, Workload workload, Map<StaffId, Scope> scopes, Leaves leaves) {
+        this.leaves = leaves;
         this.scopes = Map.copyOf(scopes);
         this.workload = workload;
         posts.forEach(areaRole -> byRole.computeIfAbsent(areaRole.role(), role -> new ArrayList<>())
@@ -63,14 +69,18 @@ public final class RoleAssignments {
                 .add(title)));
     }
 
-    /** Returns the roles of those who get pushes, as if all of them were on duty. */
+    /** Returns the roles of those who get pushes, as if all of them were on duty. Whoever is on leave stays away. */
     public RoleAssignments ignoringDuty() {
         BusinessCalendar always = BusinessCalendar.alwaysOpen();
         List<AreaRole> posts = roles().stream()
                 .filter(post -> post.holder().recipient() != null)
                 .map(post -> new AreaRole(post.holder(), post.role(), post.place(), post.grid(), post.rank(), always))
                 .toList();
-        return new RoleAssignments(posts, workload, scopes);
+        return new RoleAssignments(posts, workload, scopes, leaves);
+    }
+
+    public Leaves leaves() {
+        return leaves;
     }
 
     public Workload workload() {
@@ -121,7 +131,7 @@ public final class RoleAssignments {
         Map<StaffId, Integer> jobs = new HashMap<>();
         return titles.stream()
                 .flatMap(this::roles)
-                .filter(areaRole -> areaRole.holder().isReachable() && DutyDays.isOnDuty(areaRole.duty(), office, now))
+                .filter(areaRole -> areaRole.holder().isReachable() && isOnDuty(areaRole, office, now))
                 .map(areaRole -> distance(areaRole, reach, place, directory).map(size -> Map.entry(size, areaRole)))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Map.Entry<Integer, AreaRole>::getKey)
@@ -185,8 +195,12 @@ public final class RoleAssignments {
     /** Somebody without a role works the office's hours. */
     public boolean isOnDuty(StaffId staff, BusinessCalendar office, LocalDateTime now) {
         return of(staff).isEmpty()
-                ? office.isOpen(now)
-                : of(staff).stream().anyMatch(role -> DutyDays.isOnDuty(role.duty(), office, now));
+                ? office.isOpen(now) && !leaves.isAway(staff, now.toLocalDate())
+                : of(staff).stream().anyMatch(role -> isOnDuty(role, office, now));
+    }
+
+    private boolean isOnDuty(AreaRole role, BusinessCalendar office, LocalDateTime now) {
+        return DutyDays.isOnDuty(role.duty(), office, now) && !leaves.isAway(role.holder().id(), now.toLocalDate());
     }
 
     private Stream<AreaRole> roles(String role) {

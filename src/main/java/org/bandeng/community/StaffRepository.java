@@ -3,6 +3,7 @@ package org.bandeng.community;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.DirectoryCache.Part;
@@ -38,9 +40,11 @@ public class StaffRepository implements PersonalDataStore {
     private final Encryption totpKeys;
     private final Clock clock;
     private final DirectoryCache cache;
+    private final LeaveRepository leaves;
     private final Mono<Roster> roster;
 
-    StaffRepository(Sql sql, Secrets secrets, Clock clock, DirectoryCache cache) {
+    StaffRepository(Sql sql, Secrets secrets, Clock clock, DirectoryCache cache, LeaveRepository leaves) {
+        this.leaves = leaves;
         this.sql = sql;
         this.totpKeys = new Encryption(secrets, "totp");
         this.clock = clock;
@@ -167,6 +171,11 @@ public class StaffRepository implements PersonalDataStore {
                 id);
     }
 
+    /** Returns whether the staff member {@linkplain #isAssignable can work on a ticket} and is not on leave. */
+    public Mono<Boolean> isAvailable(StaffId id) {
+        return leaves.backOn(id).map(back -> false).switchIfEmpty(isAssignable(id));
+    }
+
     /** Returns a staff member's TOTP key; empty if they have none. */
     public Mono<byte[]> totpKey(StaffId id) {
         return sql.queryFirst(ByteBuffer.class, "select totp_key from staff where id = $1 and totp_key is not null", id)
@@ -205,12 +214,27 @@ public class StaffRepository implements PersonalDataStore {
 
     /** Returns the active staff, except stewards, who have linked their WeChat. */
     public Flux<StaffMember> findOfficeStaffWithWeChat() {
-        return findOfficeStaffWithPushes().filter(member -> member.weChat() != null);
+        return findActive().filter(member -> member.role() != StaffMember.Role.STEWARD && member.weChat() != null);
     }
 
-    /** Returns the active staff, except stewards, who get pushes in WeChat or 企业微信. */
+    /**
+     * Returns the active staff, except stewards, who get pushes in WeChat or 企业微信. Those on leave are left out, but dispatchers
+     * only while another is there, because somebody must hear of an emergency.
+     */
     public Flux<StaffMember> findOfficeStaffWithPushes() {
-        return findActive().filter(member -> member.role() != StaffMember.Role.STEWARD && member.recipient() != null);
+        return findActive()
+                .filter(member -> member.role() != StaffMember.Role.STEWARD && member.recipient() != null)
+                .collectList()
+                .flatMapMany(office -> leaves.all().flatMapIterable(away -> toAlert(office, away)));
+    }
+
+    private List<StaffMember> toAlert(List<StaffMember> office, Leaves away) {
+        LocalDate today = LocalDate.now(clock);
+        Predicate<StaffMember> present = member -> !away.isAway(member.id(), today);
+        Predicate<StaffMember> dispatcher = member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER);
+        return office.stream()
+                .filter(office.stream().anyMatch(present.and(dispatcher)) ? present : present.or(dispatcher))
+                .toList();
     }
 
     /** Finds active staff with this name who can be notified. */

@@ -28,10 +28,10 @@ public class SystemAlarmService {
     /**
      * Opens an emergency without a place.
      *
-     * @param first is asked first; if they have left, the dispatchers are
+     * @param first is asked first; if they have left or are on leave, the dispatchers are
      */
     public Mono<Ticket> open(String title, String summary, String placeText, StaffId first) {
-        return staff.isAssignable(first).flatMap(assignable -> contacts.addOffice(community.office())
+        return staff.isAvailable(first).flatMap(assignable -> contacts.addOffice(community.office())
                 .map(office -> new NewTicket(office, "emergency", title, summary, "", null, placeText, true))
                 .flatMap(ticket -> service.open(ticket, Actor.SYSTEM, (policy, criteria) -> Optional.of(first)
                         .filter(any -> assignable)
@@ -42,7 +42,7 @@ public class SystemAlarmService {
 
     /** Makes a lowered ticket an emergency again, and offers it like a new one. Returns empty if it has ended or still is one. */
     public Mono<Ticket> raise(TicketNumber number, String news, StaffId by, StaffId first) {
-        return staff.isAssignable(first)
+        return staff.isAvailable(first)
                 .flatMap(assignable -> priorities.raiseAlarm(number, Actor.staff(by), news, (policy, ticket) -> {
                     Assignment office = policy.atDispatchers(RoutingCriteria.of(ticket));
                     return assignable ? office.withAssignee(first) : office;

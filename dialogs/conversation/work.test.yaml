@@ -165,6 +165,23 @@ stories:
         bot:
           - 编号 1013 已转给孙志强，等对方接单。
 
+  - case: 要转给的同事请假了
+    given:
+      command: "hand-over"
+      said: 今天要去医院
+      ticket.number: "1013"
+    outcome:
+      done: "false"
+      lacks: away
+    turns:
+      - resident: 转派 1013 今天要去医院
+        bot:
+          - 转给谁？说名字。
+      - resident: 孙志强
+        does: ["Work hand-over 今天要去医院"]
+        bot:
+          - 没有转成：孙志强请假了。编号 1013 还在您手上，说“转派”再换一位，或者回复“退回”请系统找下一位。
+
   - case: 没有这个人
     given:
       command: "hand-over"

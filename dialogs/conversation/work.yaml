@@ -166,6 +166,10 @@ steps:
         then:
           - say: 编号 {ticket.number} 已转给{who}，等对方接单。
           - end:
+      - when: lacks == "away"
+        then:
+          - say: 没有转成：{who}请假了。编号 {ticket.number} 还在您手上，说“转派”再换一位，或者回复“退回”请系统找下一位。
+          - end:
       - say: 没有转成：“{who}”还没有绑定微信，或者没有这位同事。编号 {ticket.number} 还在您手上，说“转派”再换一位，或者回复“退回”请系统找下一位。
       - end:
   - when: command == "explain"

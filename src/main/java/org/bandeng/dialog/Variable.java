@@ -91,8 +91,8 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         registerEnum(
                 "work",
                 "lacks",
-                "photo part words mention",
-                "为什么没办成：photo 没有现场照片、part 别的单位那一份没办完、words 没有能选的原因或者一句话、mention 说给居民的话里有 @；别的是空的");
+                "photo part words mention away",
+                "为什么没办成：photo 没有现场照片、part 别的单位那一份没办完、words 没有能选的原因或者一句话、mention 说给居民的话里有 @、away 要转给的同事请假了；别的是空的");
 
         register("on: invited", "staff.name", ValueType.TEXT, 20, "邀请码是给谁的，邀请码不对就是空的");
         register("on: invited", "bound", ValueType.FLAG, 2, "以前已经绑定过了");

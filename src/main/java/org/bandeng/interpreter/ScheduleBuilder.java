@@ -24,6 +24,7 @@ import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.policy.CommandPolicy;
+import org.bandeng.nlu.time.LeaveReader;
 import org.bandeng.nlu.time.VisitTimeChange;
 import org.bandeng.nlu.time.VisitTimeReader;
 
@@ -155,6 +156,11 @@ public record ScheduleBuilder(Situation situation, Message message) {
     /** A resident's 晚上七点以后 says when they are usually at home, while a repairer's 下午三点 means today. Followers agree on nothing. */
     private Optional<Schedule.Period> timeIn(Input.Words words, KnownTicket ticket) {
         LocalDateTime now = message.reader().now();
+        // The day on which a repairer is back is no offer of a visit, whatever the model has made of it.
+        LeaveReader leave = new LeaveReader(now.toLocalDate(), words.text());
+        if (ticket.isAssigned() && (leave.namesReturn() || leave.isCommand())) {
+            return Optional.empty();
+        }
         LocalDateTime standing = ticket.visit().start();
         return (standing == null
                         ? VisitTimeReader.read(now, words.text(), ticket.isAssigned() ? now : null)

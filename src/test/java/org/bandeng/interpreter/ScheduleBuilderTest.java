@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.policy.CommandPolicy;
@@ -90,6 +92,19 @@ class ScheduleBuilderTest {
                 .flatMap(outcome -> outcome.decision().commands())
                 .isNotEmpty()
                 .noneMatch(forced.situation()::startsReport);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"我请假三天，11月28号回来", "回趟老家，周五回来", "休息两天 下周一上班"})
+    void aDayOfReturnIsNoVisitWhateverTheModelGuesses(String text) {
+        List<TurnSituation.Ticket> jobs = List.of(job("1003", "road-drainage", "马桶堵了", "3号楼2单元501", "1m", null));
+        Situation situation = new TurnSituation(null, true, false, null, null, jobs, null)
+                .toSituation(RELEASE.scripts(), RELEASE.notices(), READER);
+        Message message = READER.read(text, "", RELEASE.scripts(), situation.dialog());
+
+        assertThat(new ScheduleBuilder(situation, message).build(new Label(Verb.WORK, "visit-time", "1003", text)))
+                .get()
+                .isNotInstanceOf(FollowUpCommand.Schedule.class);
     }
 
     private static TurnSituation.Ticket job(

@@ -28,6 +28,9 @@ record Offers(Situation situation) {
     private static final Set<Verb> WHOLE_ONLY =
             EnumSet.of(Verb.UNCLEAR, Verb.REPEAT_QUESTION, Verb.SAME_PROBLEM, Verb.FEATURE);
 
+    /** The commands of features that mean nothing from a resident. */
+    private static final Set<String> OF_STAFF = Set.of("away", "back");
+
     /** While staff have the conversation, the bot leaves everything else to them. */
     private static final Set<Verb> BESIDE_STAFF = EnumSet.of(
             Verb.START,
@@ -81,7 +84,8 @@ record Offers(Situation situation) {
             case ASK -> when(isAskable(kind));
             case RETURN_TO_BOT, MESSAGE_TO_STAFF -> when(situation.sender().withStaff());
             case RAISE_ALARM -> List.of();
-            case SET_HOME, SET_CONTACT, REQUEST_PERSON, UNCLEAR, FEATURE -> NO_TARGET;
+            case SET_HOME, SET_CONTACT, REQUEST_PERSON, UNCLEAR -> NO_TARGET;
+            case FEATURE -> when(situation.sender().staff() || !OF_STAFF.contains(kind));
             case WORK -> kind.equals("list") ? when(situation.sender().staff()) : tickets(KnownTicket::isAssigned);
             default -> aboutTicket(verb, kind);
         };

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.LeaveRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -46,6 +47,7 @@ class AssigneeCommands {
             Set.of("note", "wait-resident", "wait-parts", "wait-office", "decline", "hand-over", "resolve", "explain");
 
     private final StaffRepository staff;
+    private final LeaveRepository leaves;
     private final TicketRepository tickets;
     private final TicketService ticketService;
     private final Attachments attachments;
@@ -77,18 +79,18 @@ class AssigneeCommands {
         return Mono.justOrEmpty(TicketNumber.parse(work.ticket()))
                 .flatMap(tickets::byNumber)
                 .filterWhen(ticket -> viewers.asSeenBy(member, ticket).hasElement())
-                .flatMap(ticket -> saysTooLittle(work, context)
-                        ? Mono.just(Result.refused(ticket, "words"))
-                        : (work.command().equals("accept")
+                .flatMap(ticket -> lacks(work, context)
+                        .map(lacks -> Result.refused(ticket, lacks))
+                        .switchIfEmpty(Mono.defer(() -> work.command().equals("accept")
                                         ? viewers.acceptorOf(member, ticket)
                                         : viewers.actorOf(member, ticket))
-                                .flatMap(actor -> attempt(work, ticket, actor, context)))
+                                .flatMap(actor -> attempt(work, ticket, actor, context))))
                 .flatMap(result -> viewers.asSeenBy(member, result.ticket)
                         .defaultIfEmpty(TicketVisibility.outline(result.ticket, ""))
                         .map(seen -> outcome(seen, result, context)));
     }
 
-    /** The ticket after a command. {@code lacks} names the unmet precondition: photo, part, words or mention. */
+    /** The ticket after a command. {@code lacks} names the unmet precondition: photo, part, words, mention or away. */
     private record Result(Ticket ticket, boolean done, String lacks) {
 
         static Result refused(Ticket ticket, String lacks) {
@@ -108,6 +110,16 @@ class AssigneeCommands {
                 .onErrorReturn(TasksOpenException.class, Result.refused(ticket, "part"))
                 .onErrorReturn(MentionException.class, Result.refused(ticket, "mention"))
                 .defaultIfEmpty(Result.refused(ticket, ""));
+    }
+
+    /** Returns why a command is not even tried; empty if it is. */
+    private Mono<String> lacks(DialogAction.Work work, MessageContext context) {
+        if (saysTooLittle(work, context)) {
+            return Mono.just("words");
+        }
+        return work.command().equals("hand-over")
+                ? colleague(work.to()).flatMap(leaves::backOn).map(back -> "away")
+                : Mono.empty();
     }
 
     /** Returns whether a note that others will read is uninformative, such as a bare number or symbol. */

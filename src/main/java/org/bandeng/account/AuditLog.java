@@ -161,6 +161,11 @@ public class AuditLog {
         return record(action, user, subject, "", address);
     }
 
+    /** Records what a colleague has done in WeChat, whose address we do not learn. */
+    public Mono<Void> recordFromChat(Action action, StaffId staff, String subject) {
+        return write(action, staff, subject, "", "");
+    }
+
     /** Records what an account has done without a login, such as through the API. */
     public Mono<Void> record(Action action, StaffId staff, String subject, String detail, ServerWebExchange exchange) {
         return write(action, staff, subject, detail, LoginManager.addressOf(exchange));

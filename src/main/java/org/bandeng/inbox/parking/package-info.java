@@ -1,4 +1,4 @@
-/** Finds the owners of the cars on a ticket, and asks them to move. */
+/** Finds the owners of the cars and bays on a ticket. */
 @NullMarked
 package org.bandeng.inbox.parking;
 

@@ -7,10 +7,11 @@ import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.inbox.parking.CarOwnerLookup;
-import org.bandeng.inbox.parking.MoveRequestService;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.parking.Car;
+import org.bandeng.ticket.parking.MoveRequestService;
 import org.bandeng.ui.Form;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -44,9 +45,10 @@ class MoveRequestController {
     }
 
     /** The ticket may have ended, or got another plate, since the page was shown. */
-    private Mono<CarOwnerLookup.Car> car(Ticket ticket, Form form) {
+    private Mono<Car> car(Ticket ticket, Form form) {
         return access.visibilityOf(form.user())
                 .flatMapMany(visibility -> owners.cars(ticket, visibility))
+                .map(CarOwnerLookup.OwnedCar::car)
                 .filter(car -> car.plate().equals(form.value("plate")))
                 .singleOrEmpty()
                 .switchIfEmpty(ValidationException.error("changed"));

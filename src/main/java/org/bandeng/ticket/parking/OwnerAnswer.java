@@ -1,4 +1,4 @@
-package org.bandeng.inbox.parking;
+package org.bandeng.ticket.parking;
 
 import java.util.BitSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package org.bandeng.inbox.parking;
+package org.bandeng.ticket.parking;
 
 import java.time.Instant;
 import org.bandeng.community.StaffId;

@@ -1,4 +1,4 @@
-package org.bandeng.inbox.parking;
+package org.bandeng.ticket.parking;
 
 import java.time.Clock;
 import java.time.Instant;
@@ -20,7 +20,6 @@ import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.staff.Mentions;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -37,8 +36,7 @@ class CarOwnerCommands implements ChatFeature {
     private final TicketService ticketService;
     private final NoticeSource texts;
     private final JobScheduler jobs;
-    private final MoveRequestRepository requests;
-    private final Mentions mentions;
+    private final OwnerNews news;
     private final Clock clock;
 
     /** It stays open, because 挪好了 follows 马上来. It holds ticket and plate itself, because a call replaces the request. */
@@ -90,8 +88,7 @@ class CarOwnerCommands implements ChatFeature {
                 .filter(ticket -> ticket.allows(TicketAction.NOTE))
                 .next()
                 .flatMap(ticket -> ticketService.change(ticket.number(), note.inPrivate()))
-                .delayUntil(noted ->
-                        requests.askers(id).concatMap(asker -> mentions.save(noted.id(), asker, clock.instant())))
+                .delayUntil(noted -> news.send(id, noted, note.note()))
                 .delayUntil(noted -> jobs.schedule(
                         MoveRequestService.REFRESH, noted.resident().value(), clock.instant()))
                 .map(noted -> Notice.of("move-car-thanks"))

@@ -1,4 +1,4 @@
-package org.bandeng.inbox.parking;
+package org.bandeng.ticket.parking;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -13,7 +13,6 @@ import org.bandeng.community.StaffId;
 import org.bandeng.data.JobHandler;
 import org.bandeng.data.JobScheduler;
 import org.bandeng.data.ValidationException;
-import org.bandeng.inbox.parking.MoveRequest.State;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.notification.broadcast.Receipt;
@@ -25,6 +24,7 @@ import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.chat.TicketFormatter;
+import org.bandeng.ticket.parking.MoveRequest.State;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
@@ -59,12 +59,13 @@ public class MoveRequestService implements JobHandler {
     private final TicketFormatter formatter;
     private final NotificationService notifications;
     private final Receipts receipts;
+    private final OwnerNews news;
     private final JobScheduler jobs;
     private final TransactionalOperator transaction;
     private final Clock clock;
 
     /** Writes to the owner. The reporter hears nothing until WeChat has accepted the message. */
-    public Mono<Void> send(Ticket ticket, CarOwnerLookup.Car car, StaffId staff) {
+    public Mono<Void> send(Ticket ticket, Car car, StaffId staff) {
         ValidationException.require(!car.reachable().isEmpty(), "owner-unreachable", "");
         return start(ticket, car, staff, State.SENDING)
                 .delayUntil(request -> notifications.send(car.reachable(), notice(request)))
@@ -72,21 +73,36 @@ public class MoveRequestService implements JobHandler {
                 .as(transaction::transactional);
     }
 
+    /** Returns whether the owner has just been asked, so that {@link #send} would fail. */
+    boolean isTooSoonAfter(MoveRequest last) {
+        return last.state() != State.UNREACHED
+                && !last.at().isBefore(clock.instant().minus(MoveRequestRepository.PAUSE));
+    }
+
     /** Records that staff have spoken to the owner, and tells the reporter. */
-    public Mono<Void> recordCall(Ticket ticket, CarOwnerLookup.Car car, StaffId staff) {
+    public Mono<Void> recordCall(Ticket ticket, Car car, StaffId staff) {
         return start(ticket, car, staff, State.CALLED)
                 .flatMap(request -> ticketService.change(ticket.number(), note("move-car-called", ticket, request)))
                 .then()
                 .as(transaction::transactional);
     }
 
-    private Mono<MoveRequest> start(Ticket ticket, CarOwnerLookup.Car car, StaffId staff, State state) {
+    private Mono<MoveRequest> start(Ticket ticket, Car car, StaffId staff, State state) {
         return residents
                 .lock(ticket.resident())
                 .then(requests.start(ticket, car.plate(), staff, state))
                 .switchIfEmpty(ValidationException.error("owner-just-asked"))
+                .delayUntil(this::acceptIfOwn)
                 .delayUntil(request ->
                         jobs.schedule(DELETE, request.id(), request.at().plus(KEPT)));
+    }
+
+    /** An assignee who asks the owner has begun the job, so it must not pass to a colleague as unaccepted. */
+    private Mono<Ticket> acceptIfOwn(MoveRequest request) {
+        TicketCommand accept = TicketCommand.of(TicketAction.ACCEPT, Actor.steward(request.staff()), "");
+        return tickets.find(request.ticket())
+                .filter(ticket -> request.staff().equals(ticket.assignee()) && ticket.allows(TicketAction.ACCEPT))
+                .flatMap(ticket -> ticketService.change(ticket.number(), accept));
     }
 
     /** Anybody can claim a neighbour's address and number, so the message has only the end of the plate. */
@@ -146,7 +162,13 @@ public class MoveRequestService implements JobHandler {
                 .then(requests.change(request.id(), state))
                 .filter(changed -> changed)
                 .flatMap(changed -> ticketService.change(ticket.number(), forReporter ? note : note.inPrivate()))
+                .delayUntil(noted -> state == State.SENT ? Mono.empty() : reportFailure(request, noted))
                 .flatMap(noted -> jobs.schedule(REFRESH, noted.resident().value(), clock.instant()));
+    }
+
+    private Mono<Void> reportFailure(MoveRequest request, Ticket ticket) {
+        Notice failure = Notice.of("work-car-unreached").with("name", request.endOfPlate());
+        return news.send(request.ticket(), ticket, notifications.text(failure));
     }
 
     private TicketCommand note(String name, Ticket ticket, MoveRequest request) {

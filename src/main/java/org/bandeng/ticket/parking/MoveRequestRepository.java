@@ -1,4 +1,4 @@
-package org.bandeng.inbox.parking;
+package org.bandeng.ticket.parking;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import reactor.core.publisher.Mono;
 class MoveRequestRepository implements PersonalDataStore {
 
     /** An owner needs this long to come down, and is not asked again in the same way before. */
-    private static final Duration PAUSE = Duration.ofMinutes(5);
+    static final Duration PAUSE = Duration.ofMinutes(5);
 
     private static final String COLUMNS = " id, ticket_id, plate, staff_id, state, at ";
 

@@ -71,6 +71,11 @@ public class RegisterLookup {
                 .collectList();
     }
 
+    /** Finds the flats that have registered the whole plate in a search text. */
+    public Flux<Match> ownersOf(String search, TicketVisibility visibility) {
+        return visibility.seesResidents() ? find(SearchKey.platesIn(search), visibility.scope()) : Flux.empty();
+    }
+
     /** Finds the first few flats in which somebody has one of these values. */
     public Flux<Match> find(Set<SearchKey> keys, Scope scope) {
         return keys.isEmpty()

@@ -14,7 +14,7 @@ public record Navigation(String page) {
 
     private static final List<Group> GROUPS = List.of(
             new Group("opening", List.of("setup", "qr")),
-            new Group("people", List.of("staff", "directory")),
+            new Group("people", List.of("staff", "directory", "leave")),
             new Group("work", List.of("routing", "hours", "today")),
             new Group("bot", List.of("faq", "dialogs", "corrections")),
             new Group("system", List.of("services", "api", "audit", "account")));
@@ -25,6 +25,8 @@ public record Navigation(String page) {
             List.of("setup", "wechat"),
             List.of("outages", "announcements"));
 
+    private static final Set<String> FOR_EVERYBODY = Set.of("account", "leave");
+
     private static final Set<String> FOR_DISPATCHERS =
             Set.of("faq", "faq/unanswered", "documents", "answers", "corrections", "outages", "announcements");
 
@@ -33,6 +35,7 @@ public record Navigation(String page) {
             Map.entry("people", List.of("staff", "directory")),
             Map.entry("routing", List.of("routing", "rules", "hours", "today")),
             Map.entry("phone-report", List.of("report")),
+            Map.entry("leave", List.of("leave")),
             Map.entry("merge", List.of("bulk")),
             Map.entry("register", List.of("residents", "households", "buildings", "flats")),
             Map.entry("notices", List.of("outages", "announcements")),
@@ -89,7 +92,7 @@ public record Navigation(String page) {
     private static List<String> offered(List<String> pages, StaffUser user) {
         return pages.stream()
                 .filter(each -> user.isAdmin()
-                        || each.equals("account")
+                        || FOR_EVERYBODY.contains(each)
                         || (user.isDispatcher() && FOR_DISPATCHERS.contains(each)))
                 .toList();
     }

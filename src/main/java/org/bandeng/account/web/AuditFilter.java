@@ -78,6 +78,8 @@ class AuditFilter implements WebFilter {
             Rule.of(HttpMethod.POST, "/inbox/volunteers/{*subject}", AuditLog.Action.VOLUNTEERS),
             Rule.of(HttpMethod.POST, "/inbox/tickets/{subject}/volunteers", AuditLog.Action.VOLUNTEERS),
             Rule.of(HttpMethod.POST, "/inbox/talents/**", AuditLog.Action.VOLUNTEERS),
+            Rule.of(HttpMethod.POST, "/inbox/{subject:leave}", AuditLog.Action.STAFF),
+            Rule.of(HttpMethod.POST, "/inbox/leave/{subject:end}", AuditLog.Action.STAFF),
             Rule.of(HttpMethod.POST, "/inbox/staff/{*subject}", AuditLog.Action.STAFF),
             Rule.of(HttpMethod.POST, "/inbox/directory/{*subject}", AuditLog.Action.DIRECTORY),
             Rule.of(HttpMethod.POST, "/inbox/dialogs/{subject}", AuditLog.Action.DIALOGS),

@@ -121,7 +121,7 @@ class SecurityConfiguration {
     };
 
     /** Personal settings, which every logged-in user may change. */
-    private static final String[] SELF_SERVICE_PATHS = {"/inbox/account/**", "/inbox/views/**"};
+    private static final String[] SELF_SERVICE_PATHS = {"/inbox/account/**", "/inbox/views/**", "/inbox/leave/**"};
 
     /** Pages with any resident's messages, media and group activities. They contain names throughout. */
     private static final String[] CONVERSATIONS = {

@@ -1,5 +1,8 @@
 package org.bandeng.community.household;
 
+import java.util.Set;
+import java.util.stream.Collectors;
+
 import org.bandeng.chinese.PhoneNumber;
 
 /** A value by which an occupant is found, in one spelling. Its hash is stored, so the spelling must not change. */
@@ -16,6 +19,11 @@ public record SearchKey(String value) {
     /** The serial of a plate has no I and no O, so they are typed for 1 and 0. */
     public static SearchKey plate(String plate) {
         return new SearchKey("plate:" + Vehicles.spell(plate).replace('I', '1').replace('O', '0'));
+    }
+
+    /** Returns the keys of the whole plates in a text. */
+    public static Set<SearchKey> platesIn(String text) {
+        return Vehicles.platesIn(text, () -> {}).stream().map(SearchKey::plate).collect(Collectors.toSet());
     }
 
     /** B区23号, B-023 and 地库B23车位 are one bay. B1-23 is not B123. */

@@ -17,6 +17,7 @@ import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.QueueEntry;
 import org.bandeng.inbox.QueuePreviews;
 import org.bandeng.inbox.QueueRepository;
+import org.bandeng.inbox.RegisterLookup;
 import org.bandeng.inbox.SavedViewRepository;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.TicketStatus;
@@ -44,6 +45,7 @@ public class QueueController {
     private final QueueRepository queue;
     private final QueuePreviews previews;
     private final TicketQueries lists;
+    private final RegisterLookup register;
     private final HotIssues hotIssues;
     private final CredentialNotices credentials;
     private final AccessService access;
@@ -86,6 +88,7 @@ public class QueueController {
             model.addAttribute("counts", queue.counts(reader))
                     .addAttribute("savedViews", views.of(user.id()))
                     .addAttribute("issues", filter.isHot() ? hotIssues.of(reader.visibility()) : List.of())
+                    .addAttribute("registered", register.ownersOf(filter.searchText(), reader.visibility()))
                     .addAttribute("page", page)
                     .addAttribute("latest", page.flatMap(shown -> previews.latestMessages(reader, shown.rows)));
             return "inbox/queue :: rows";

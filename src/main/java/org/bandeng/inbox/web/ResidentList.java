@@ -3,6 +3,7 @@ package org.bandeng.inbox.web;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -14,6 +15,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.household.FlatAddress;
 import org.bandeng.community.household.Household;
 import org.bandeng.community.household.Households;
+import org.bandeng.community.household.SearchKey;
 import org.bandeng.inbox.QueueRepository;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +45,10 @@ record ResidentList(Households households, PlaceDirectory directory) {
                 .orElseGet(() -> new Row(contact, contact.name(), address, null, null));
     }
 
-    /** Finds households by a name, a tag, a whole telephone number or their address. An empty text finds none. */
+    /** Finds households by a name, a tag, a whole telephone number or plate, or their address. An empty text finds none. */
     List<Household> search(String words) {
         String phone = PhoneNumber.normalize(words);
+        Set<SearchKey> plates = SearchKey.platesIn(words);
         Predicate<String> matches = Pattern.compile(CharacterVariants.regex(words), Pattern.CASE_INSENSITIVE)
                 .asPredicate();
         return words.isEmpty()
@@ -53,6 +56,7 @@ record ResidentList(Households households, PlaceDirectory directory) {
                 : households.all().stream()
                         .filter(home -> home.occupants().stream()
                                         .anyMatch(each -> each.phones().contains(phone))
+                                || (!plates.isEmpty() && !home.occupantsWith(plates).isEmpty())
                                 || texts(home).anyMatch(matches))
                         .toList();
     }

@@ -1,7 +1,9 @@
 package org.bandeng.inbox.ticket.web;
 
 import java.time.Clock;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.List;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.AreaRole;
@@ -9,30 +11,34 @@ import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.publishing.PublishedDialogs;
+import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import reactor.core.publisher.Mono;
 
-/** Gives the lists for assigning each person's titles, duty and open jobs. All of it comes from memory. */
+/** Gives the lists for assigning each person's titles, duty, leave and open jobs. All of it comes from memory. */
 @ControllerAdvice(basePackages = "org.bandeng.inbox")
 @RequiredArgsConstructor
 class AssigneeAdvice {
 
     private final AreaRoleRepository areaRoles;
+    private final StaffRepository staff;
     private final PublishedDialogs dialogs;
     private final Clock clock;
 
     @ModelAttribute("assignees")
     Mono<Assignees> assignees() {
-        return areaRoles
-                .assignments()
-                .map(roles -> new Assignees(roles, dialogs.release().calendar(), LocalDateTime.now(clock)));
+        return areaRoles.assignments().flatMap(roles -> staff.findActive()
+                .collectList()
+                .map(all -> new Assignees(roles, all, dialogs.release().calendar(), LocalDateTime.now(clock))));
     }
 
-    public record Assignee(String titles, boolean onDuty, int jobs) {}
+    /** @param back the day of return; null unless they are on leave */
+    public record Assignee(String titles, boolean onDuty, int jobs, @Nullable LocalDate back) {}
 
-    public record Assignees(RoleAssignments roles, BusinessCalendar office, LocalDateTime now) {
+    public record Assignees(RoleAssignments roles, List<StaffMember> active, BusinessCalendar office, LocalDateTime now) {
 
         public Assignee of(StaffMember member) {
             return new Assignee(
@@ -41,7 +47,16 @@ class AssigneeAdvice {
                             .distinct()
                             .collect(Collectors.joining("、")),
                     roles.isOnDuty(member.id(), office, now),
-                    roles.workload().of(member.id()));
+                    roles.workload().of(member.id()),
+                    roles.leaves().backOn(member.id(), now.toLocalDate()).orElse(null));
+        }
+
+        /** Returns those who are on leave and still have open tickets. */
+        public List<StaffMember> awayWithJobs() {
+            return active.stream()
+                    .filter(member -> roles.leaves().isAway(member.id(), now.toLocalDate()))
+                    .filter(member -> roles.workload().of(member.id()) > 0)
+                    .toList();
         }
     }
 }

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Markup;
 import org.bandeng.community.ChangeFeed;
+import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.history.Attachments;
 import org.bandeng.data.Coded;
@@ -32,6 +33,9 @@ import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.appointment.Appointment;
 import org.bandeng.ticket.appointment.AppointmentService;
 import org.bandeng.ticket.chat.WebComments;
+import org.bandeng.ticket.leave.LeaveService;
+import org.bandeng.ticket.parking.CarFinder;
+import org.bandeng.ticket.parking.MoveRequestService;
 import org.bandeng.ticket.routing.Routing;
 import org.springframework.http.codec.multipart.FilePart;
 import org.springframework.stereotype.Service;
@@ -47,10 +51,14 @@ import reactor.core.publisher.Mono;
 class JobActions {
 
     static final int MOST_PHOTOS = 4;
+    static final String MOVE_CAR = "move-car";
 
     private final TicketService service;
     private final TicketRepository tickets;
     private final AppointmentService appointments;
+    private final LeaveService leaves;
+    private final CarFinder cars;
+    private final MoveRequestService moveRequests;
     private final PictureUploadService pictures;
     private final Attachments attachments;
     private final PublishedDialogs dialogs;
@@ -112,8 +120,30 @@ class JobActions {
                 visit(request)
                         .map(result -> result.cause().code())
                         .switchIfEmpty(ValidationException.error("impossible"));
+            case MOVE_CAR -> askOwner(request);
+            case "away" -> goOnLeave(request).thenReturn("away");
+            case "back" -> leaves.end(request.member, request.member.id()).thenReturn("back");
             default -> Mono.empty();
         };
+    }
+
+    private Mono<String> askOwner(Request request) {
+        Ticket ticket = request.ticket;
+        StaffId member = request.member.id();
+        return cars.ofAssignee(request.member, ticket)
+                .filter(car -> car.plate().equals(request.field("plate")))
+                .singleOrEmpty()
+                .switchIfEmpty(ValidationException.error("impossible"))
+                .flatMap(car -> request.field("called").isEmpty()
+                        ? moveRequests.send(ticket, car, member).thenReturn("owner-asked")
+                        : moveRequests.recordCall(ticket, car, member).thenReturn("owner-called"));
+    }
+
+    private Mono<Void> goOnLeave(Request request) {
+        return Mono.fromCallable(() -> LocalDate.parse(request.field("back")))
+                .onErrorMap(DateTimeException.class, unreadable -> new ValidationException("leave-day", "back"))
+                .flatMap(back -> leaves.start(request.member, back, request.member.id()))
+                .then();
     }
 
     /** Of two colleagues who take an unassigned ticket at once, the version lets only one through. */

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
 import org.bandeng.account.web.Uploads;
+import org.bandeng.community.LeaveRepository;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.data.ValidationException;
 import org.bandeng.media.MediaService;
@@ -48,6 +49,7 @@ class JobController {
     private final WorkLinkService links;
     private final JobViews views;
     private final JobActions actions;
+    private final LeaveRepository leaves;
     private final MediaService media;
     private final AuditLog audit;
     private final OfficeSettings office;
@@ -98,6 +100,7 @@ class JobController {
         return find(token, number)
                 .flatMap(holder -> read(holder, exchange))
                 .flatMap(request -> actions.perform(action, request)
+                        .delayUntil(said -> audit(action, request, exchange))
                         .map(said -> redirect(token, request.ticket(), said))
                         .onErrorResume(ValidationException.class, refused -> {
                             model.addAttribute("problem", refused.code())
@@ -106,6 +109,14 @@ class JobController {
                             return Mono.empty();
                         }))
                 .switchIfEmpty(Mono.defer(() -> page(token, number, exchange, model)));
+    }
+
+    /** All other actions are in the ticket's history, and use nothing from the register. */
+    private Mono<Void> audit(String action, JobActions.Request request, ServerWebExchange exchange) {
+        String number = request.ticket().number().toString();
+        return action.equals(JobActions.MOVE_CAR)
+                ? audit.record(AuditLog.Action.MOVE_CAR, request.member().id(), number, BY_LINK, exchange)
+                : Mono.empty();
     }
 
     private static Mono<JobActions.Request> read(WorkLinkService.Holder holder, ServerWebExchange exchange) {
@@ -145,6 +156,7 @@ class JobController {
             model.addAttribute("job", job)
                     .addAttribute("plan", plan)
                     .addAttribute("member", holder.member())
+                    .addAttribute("back", leaves.backOn(holder.member().id()))
                     .addAttribute("base", WorkLinkService.PAGE + token)
                     .addAttribute(
                             "days",

@@ -5,6 +5,7 @@ import org.bandeng.community.PhoneContacts;
 import org.bandeng.conversation.history.Attachments;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.parking.Car;
 
 /**
  * A ticket as its assignee sees it on the phone.
@@ -23,7 +24,8 @@ record JobView(
         boolean needsPhoto,
         List<Attachments.Attachment> media,
         List<Remark> remarks,
-        String clashes) {
+        String clashes,
+        List<CarView> cars) {
 
     /**
      * What a row of the day's plan shows. A time is empty if there is none.
@@ -33,6 +35,9 @@ record JobView(
      * @param offered the time that staff have proposed
      */
     record Summary(Ticket ticket, String due, boolean late, String visit, String wanted, String offered) {}
+
+    /** A car whose owner they may ask to move it, with what the owner has answered. */
+    record CarView(Car car, List<Remark> answers) {}
 
     /** Somebody's words. The author is empty for a resident. */
     record Remark(String author, String time, String text) {}

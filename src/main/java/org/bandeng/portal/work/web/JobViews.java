@@ -29,6 +29,7 @@ import org.bandeng.ticket.appointment.Proposal;
 import org.bandeng.ticket.appointment.VisitClashes;
 import org.bandeng.ticket.chat.TicketFormatter;
 import org.bandeng.ticket.notification.TicketViewers;
+import org.bandeng.ticket.parking.CarFinder;
 import org.bandeng.ticket.routing.Routing;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -57,6 +58,7 @@ class JobViews {
     private final PhoneContacts contacts;
     private final StaffRepository staff;
     private final VisitClashes clashes;
+    private final CarFinder cars;
     private final PublishedDialogs dialogs;
     private final Clock clock;
 
@@ -83,7 +85,8 @@ class JobViews {
                                         !found.isErased() && !found.openId().isCaller()),
                         mediaOf(ticket, visibility).collectList(),
                         visibility.mayWorkOn(ticket) ? remarksOf(ticket) : Mono.just(List.<JobView.Remark>of()),
-                        clashes.of(ticket)))
+                        clashes.of(ticket),
+                        carsOf(member, ticket)))
                 .map(found -> new JobView(
                         summary(ticket),
                         member.id().equals(ticket.assignee()),
@@ -92,7 +95,19 @@ class JobViews {
                         needsPhoto,
                         found.getT3(),
                         found.getT4(),
-                        found.getT5()));
+                        found.getT5(),
+                        found.getT6()));
+    }
+
+    private Mono<List<JobView.CarView>> carsOf(StaffMember member, Ticket ticket) {
+        return cars.ofAssignee(member, ticket)
+                .concatMap(car -> tickets.history(ticket)
+                        .filter(car::isAnswer)
+                        .takeLast(MOST_REMARKS)
+                        .map(event -> remark(event, Map.of()))
+                        .collectList()
+                        .map(answers -> new JobView.CarView(car, answers)))
+                .collectList();
     }
 
     /** Returns whether a picture or video is one that the member's page shows with the ticket. */

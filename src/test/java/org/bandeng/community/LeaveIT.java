@@ -1,0 +1,180 @@
+package org.bandeng.community;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import org.bandeng.support.Browser;
+import org.bandeng.support.Clerk;
+import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketNumber;
+import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.By;
+
+/** Whoever is on leave gets no jobs, however the leave was entered. */
+class LeaveIT extends StaffedOffice {
+
+    private static final String LEAVE = "/inbox/leave";
+
+    @Test
+    void aRepairersWordsStartHisLeave() throws Exception {
+        Worker zheng = electrician("松风苑", "郑师傅");
+        Worker feng = worker("冯师傅", "电工", "松风苑", 2);
+        TestResident dispatcher = dispatcher("何敏");
+        TicketNumber accepted = lamp("松风苑1号楼1单元");
+        zheng.chat().says("接单 " + accepted);
+        zheng.chat().says(accepted + " 明天下午三点上门");
+        TicketNumber offered = lamp("松风苑2号楼1单元");
+
+        assertThat(zheng.chat().says("我请假三天，" + day(5) + "回来"))
+                .contains("请假记下了", day(5), "编号 " + accepted, "正好在假里")
+                .doesNotContain("编号 " + offered);
+
+        assertThat(ticket(offered).assignee()).isEqualTo(feng.id());
+        assertThat(ticket(offered).proposal()).isNull();
+        assertThat(ticket(accepted).assignee()).isEqualTo(zheng.id());
+        assertThat(push(dispatcher, "郑师傅请假了")).contains(day(5), "编号 " + accepted, "正好在假里");
+        assertThat(ticket(lamp("松风苑3号楼1单元")).assignee()).isEqualTo(feng.id());
+        assertThat(page("/inbox/tickets/" + offered).text()).contains("郑师傅 电工 · 请假，" + day(5) + "回来");
+        assertThat(page("/inbox").select("#away-" + zheng.id().value()).text()).contains("手上 1 单");
+
+        feng.chat().says("转派 " + offered + " 我手上活太多了");
+        assertThat(feng.chat().says("郑师傅")).contains("郑师傅请假了");
+
+        assertThat(zheng.chat().says("销假")).contains("销假了");
+        push(dispatcher, "郑师傅销假了");
+        assertThat(ticket(lamp("松风苑4号楼1单元")).assignee()).isEqualTo(zheng.id());
+        assertThat(zheng.chat().says("销假")).contains("没有请假");
+    }
+
+    @Test
+    void aGuessIsConfirmedAndOffersNoVisit() throws Exception {
+        Worker wu = electrician("竹影苑", "吴师傅");
+        TicketNumber job = lamp("竹影苑1号楼1单元");
+        wu.chat().says("接单");
+
+        for (String words : List.of("老家有点事我得回去一趟，%s回来", "跟领导说好了歇几天 %s上班", "这几天别派活给我，%s才回来")) {
+            assertThat(wu.chat().says(words.formatted(day(4)))).as(words).contains("您是要请假", day(4));
+            assertThat(wu.chat().says("不是")).contains("没有记");
+        }
+        assertThat(wu.chat().says("明天请假一天")).contains("现在就记吗", day(2));
+        assertThat(ticket(job).proposal()).isNull();
+        assertThat(backOn(wu)).isNull();
+
+        assertThat(wu.chat().says("对")).contains("请假记下了");
+        assertThat(backOn(wu)).isEqualTo(today().plusDays(2));
+        assertThat(wu.chat().says("我提前回来了，可以派活了")).contains("销假了");
+    }
+
+    @Test
+    void aMissingOrPastDayIsAskedFor() throws Exception {
+        Worker sun = electrician("梅影苑", "孙师傅");
+
+        assertThat(sun.chat().says("请假")).contains("哪天回来");
+        assertThat(sun.chat().says(day(-2))).contains("还没有记上");
+        assertThat(sun.chat().says(day(3))).contains("请假记下了", day(3));
+        assertThat(sun.chat().says("请假 " + day(6))).contains("请假记下了", day(6));
+        assertThat(backOn(sun)).isEqualTo(today().plusDays(6));
+        assertThat(TestResident.of(program).says("请假 " + day(6))).doesNotContain("请假记下了");
+    }
+
+    @Test
+    void thePhonePageStartsAndEndsALeave() throws Exception {
+        Worker qian = electrician("荷香苑", "钱师傅");
+        TicketNumber accepted = lamp("荷香苑1号楼1单元");
+        qian.chat().says("接单");
+        TicketNumber offered = lamp("荷香苑2号楼1单元");
+        String page = phonePage(qian, accepted);
+
+        assertThat(onPhone(page, "away", Map.of("back", today().toString())).text())
+                .contains("请再选一次");
+        assertThat(onPhone(phonePage(qian, offered), "away", Map.of("back", iso(3)))
+                        .text())
+                .contains("请假记下了");
+        assertThat(ticket(offered).assignee()).isNull();
+
+        assertThat(onPhone(page, "back", Map.of()).text()).contains("销假了");
+        assertThat(backOn(qian)).isNull();
+    }
+
+    @Test
+    void onlyDispatchersEnterAColleaguesLeave() throws Exception {
+        Worker li = electrician("桂香苑", "李师傅");
+        Map<String, String> form = Map.of("person", String.valueOf(li.id().value()), "back", iso(3));
+
+        for (Clerk other :
+                List.of(loggedIn(StaffMember.Role.HANDLER, "桂香苑"), loggedIn(StaffMember.Role.DISPATCHER, "翠竹苑"))) {
+            var page = Jsoup.parse(other.get(LEAVE).body());
+            assertThat(other.submit(page, LEAVE, form).statusCode()).isEqualTo(403);
+            assertThat(other.fillIn(page, LEAVE, "back=" + iso(0))).contains("leave-day");
+            assertThat(other.fillIn(page, LEAVE, "back=" + iso(2))).contains("started");
+        }
+        assertThat(backOn(li)).isNull();
+
+        Clerk dispatcher = loggedIn(StaffMember.Role.DISPATCHER, "桂香苑");
+        dispatcher.submit(Jsoup.parse(dispatcher.get(LEAVE).body()), LEAVE, form);
+        assertThat(backOn(li)).isEqualTo(today().plusDays(3));
+        push(li.chat(), "同事给您登记了请假");
+        assertThat(page("/inbox/audit").select("tbody").text()).contains("请假", "李师傅");
+    }
+
+    @Test
+    void aDispatcherFindsTheJobsThatStay() throws Exception {
+        Worker gao = electrician("兰亭苑", "高师傅");
+        TicketNumber job = lamp("兰亭苑1号楼1单元");
+        gao.chat().says(job + " 明天下午三点上门");
+        gao.chat().says("请假 " + day(4));
+        String his = "#away-" + gao.id().value();
+
+        try (Browser browser = Browser.open(Browser.DESKTOP)) {
+            browser.go(program.address() + phonePage(gao, job)).click("#leave summary");
+            assertFits(browser, "leave-job");
+            browser.go(program.address() + "/inbox").logIn("admin");
+            browser.awaitWords(his, "高师傅");
+            assertFits(browser, "leave-queue");
+            browser.click(his + " a");
+            assertThat(browser.awaitWords(his, "正好在假里")).contains(job.toString(), "转给别人");
+            assertFits(browser, "leave");
+            browser.find(his).findElement(By.tagName("button")).click();
+            browser.awaitWords(".alert-success", "销假了");
+            assertThat(browser.complaints()).isEmpty();
+        }
+        assertThat(backOn(gao)).isNull();
+    }
+
+    private Worker electrician(String compound, String name) throws Exception {
+        generate(compound, "buildings=4", "units=1");
+        return worker(name, "电工", compound, 1);
+    }
+
+    private TestResident dispatcher(String name) {
+        return linked(program.bean(StaffRepository.class)
+                .add("leave" + System.nanoTime(), name, StaffMember.Role.DISPATCHER, "{noop}never-used")
+                .block()
+                .id());
+    }
+
+    private TicketNumber lamp(String place) {
+        return TestResident.of(program).reports(place + "楼道灯坏了");
+    }
+
+    private LocalDate backOn(Worker worker) {
+        return program.bean(LeaveRepository.class).backOn(worker.id()).block();
+    }
+
+    private LocalDate today() {
+        return LocalDate.now(program.bean(Clock.class));
+    }
+
+    private String day(int ahead) {
+        return today().plusDays(ahead).format(DateTimeFormatter.ofPattern("M月d日"));
+    }
+
+    private String iso(int ahead) {
+        return today().plusDays(ahead).toString();
+    }
+}

@@ -18,6 +18,8 @@ public enum ChangeReason implements Coded {
     LEFT,
     /** The role or the area of the assignee has changed. */
     RIGHTS_CHANGED,
+    /** The assignee has gone on leave. */
+    AWAY,
     /** It was not resolved in time. */
     NOT_RESOLVED,
     /** Nobody of this level is on duty. */

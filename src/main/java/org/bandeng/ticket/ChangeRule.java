@@ -120,7 +120,7 @@ public enum ChangeRule {
     }
 
     private static ChangeRule ofEscalation(@Nullable ChangeReason cause) {
-        if (cause == ChangeReason.LEFT || cause == ChangeReason.RIGHTS_CHANGED) {
+        if (cause == ChangeReason.LEFT || cause == ChangeReason.RIGHTS_CHANGED || cause == ChangeReason.AWAY) {
             return ESCALATED_AFTER_LEAVING;
         }
         return cause == ChangeReason.NOT_ACCEPTED || cause == ChangeReason.NOT_RESOLVED ? ESCALATED_LATE : ESCALATED;

@@ -177,7 +177,7 @@ public class TicketService {
         return tickets.lastOpenState(ended)
                 .filter(before -> !before.isOverdue(now()))
                 .filterWhen(before -> Mono.justOrEmpty(before.assignee())
-                        .flatMap(colleagues::isAssignable)
+                        .flatMap(colleagues::isAvailable)
                         .defaultIfEmpty(true))
                 .flatMap(before -> save(
                         unmerged.nextVersion(before.status(), before.assignment(), null, before.waiting(), now())

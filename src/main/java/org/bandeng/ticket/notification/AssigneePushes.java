@@ -150,13 +150,18 @@ class AssigneePushes {
                 push.ticket.isForToday() && (push.notice.equals(OFFERED) || push.notice.equals(UNASSIGNED));
         String text = (offersToday ? texts.render("work-today-label", facts) : "")
                 + texts.renderFilledLines(wording(push), facts)
-                + parking(push, texts);
+                + parking(push, texts)
+                + (asksForOwner(push) ? "\n" + texts.render("work-car-hint", facts) : "");
         if (facts.containsKey("phone")) {
             return text + "\n" + texts.render("work-contact", facts).strip();
         }
         return push.notice.equals(UNASSIGNED) && !push.visibility.covers(push.ticket)
                 ? text + "\n" + texts.render("work-outside", facts)
                 : text;
+    }
+
+    private static boolean asksForOwner(Push push) {
+        return push.notice.equals(OFFERED) && !push.ticket.parking().plate().isEmpty();
     }
 
     /** Whoever is sent to the place, or hears more about it, reads what to look for. */

@@ -98,7 +98,7 @@ public record AssignmentPolicy(
         return route(pressing)
                 .flatMap(route -> atLevel(route.level(), pressing, asked).or(() -> above(route.level(), pressing, asked)))
                 .filter(assignment -> assignment.assignee() != null && !asked.contains(assignment.assignee()))
-                .map(assignment -> deadlinesFor(criteria).assigned(assignment, routing().today(), true, now));
+                .map(assignment -> deadlinesFor(criteria).assigned(assignment, routing().today(criteria.category()), true, now));
     }
 
     /** Offers a ticket that lies with an office to somebody who is on duty now, from the level of its rule up to its own. */
@@ -357,7 +357,7 @@ public record AssignmentPolicy(
     private Optional<Routing.Limits> elapsedLimits(RoutingCriteria criteria) {
         return criteria.urgent()
                 ? Optional.of(routing().urgent())
-                : Optional.of(routing().today()).filter(limits -> criteria.today());
+                : Optional.of(routing().today(criteria.category())).filter(limits -> criteria.today());
     }
 
     private Optional<Routing.Route> route(RoutingCriteria criteria) {

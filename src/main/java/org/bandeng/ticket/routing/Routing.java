@@ -59,6 +59,9 @@ public record Routing(
             List.of(),
             Map.of());
 
+    /** A driver who cannot leave or park is waiting beside the car. */
+    private static final Limits CAR_IN_THE_WAY = new Limits(Duration.ofMinutes(15), Duration.ofHours(1));
+
     public Routing {
         levels = new EnumMap<>(levels);
         routes = List.copyOf(routes);
@@ -79,6 +82,13 @@ public record Routing(
         public Answers {
             categories = Set.copyOf(categories);
         }
+    }
+
+    /** Returns the limits of a matter for today. One about parking is a matter for now. */
+    public Limits today(String category) {
+        return category.equals("parking") && CAR_IN_THE_WAY.resolve.compareTo(today.resolve) < 0
+                ? CAR_IN_THE_WAY
+                : today;
     }
 
     /** Returns the area roles whose holders get tickets, from the lowest level up. */

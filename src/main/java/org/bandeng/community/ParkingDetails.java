@@ -60,6 +60,17 @@ public record ParkingDetails(String plate, String bay, String charger) {
                 join(Stream.of(charger, more.charger)));
     }
 
+    /** Returns every single plate, bay and charger. */
+    public List<String> values() {
+        return known().stream()
+                .flatMap(field -> Stream.of(field.getValue().split(SEPARATOR)))
+                .toList();
+    }
+
+    public ParkingDetails without(List<String> values) {
+        return map(field -> join(Stream.of(field.split(SEPARATOR)).filter(each -> !values.contains(each))));
+    }
+
     public ParkingDetails map(UnaryOperator<String> change) {
         return new ParkingDetails(change.apply(plate), change.apply(bay), change.apply(charger));
     }

@@ -11,7 +11,7 @@ public interface DialogActionExecutor {
     String NOTICE = "notice";
 
     /**
-     * The value of an outcome that names the notice for an action that has changed nothing. It replaces the receipts that the script
+     * The value of an outcome that names the notice for an action that has changed nothing, or less than a script assumes. It replaces the receipts that the script
      * goes on to say, so that no script can claim the change.
      */
     String UNCHANGED = "unchanged";

@@ -51,7 +51,8 @@ public record ExactTicketCommands(Situation situation, Message message) {
                 .<Command>map(ticket -> new FollowUpCommand.Withdraw(ticket, message.words()))
                 .toList();
         if (open.isEmpty()) {
-            return tooLate(own, command).filter(status -> !named.isEmpty());
+            return unfollowing(named, command)
+                    .or(() -> tooLate(own, command).filter(status -> !named.isEmpty()));
         }
         // Without a number, the command may mean the report that is being taken.
         if (named.isEmpty() && hasDialog()) {
@@ -67,6 +68,16 @@ public record ExactTicketCommands(Situation situation, Message message) {
                 ? Optional.of(
                         new Interpretation(open, exact && open.size() == 1 ? 1 : Interpretation.AMBIGUOUS, List.of()))
                 : Optional.empty();
+    }
+
+    /** A follower takes back only their own report. That cannot be restored, so it must be clear which one is meant. */
+    private Optional<Interpretation> unfollowing(String named, String command) {
+        return Optional.of(situation.reported().stream()
+                        .filter(ticket -> ticket.isOpen() && !ticket.urgent())
+                        .filter(ticket -> named.isEmpty() ? !hasDialog() : ticket.number().equals(named))
+                        .toList())
+                .filter(followed -> followed.size() == 1 && situation.texts().isListed("withdraw", command))
+                .map(followed -> Interpretation.exact(new FollowUpCommand.Withdraw(followed.get(0), message.words())));
     }
 
     /** The model is offered nothing for a ticket that has long ended, and would guess at the digits. */

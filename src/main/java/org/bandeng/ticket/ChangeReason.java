@@ -28,6 +28,12 @@ public enum ChangeReason implements Coded {
     BY_HAND,
     /** A person undid their last action. */
     UNDONE,
+    /** The reporter of the ticket that its residents followed has withdrawn or changed it. */
+    CARRIED_ON,
+    /** A follower has withdrawn their own report. */
+    UNFOLLOWED,
+    /** The words are a comment on a rating. */
+    RATED,
     /** A resident gave a low rating. */
     LOW_MARK,
     /** A resident says that it is not fixed. */

@@ -105,7 +105,7 @@ public enum ChangeRule {
             case RECATEGORIZE -> RECATEGORIZED;
             case PRIORITIZE -> ofPriority(cause);
             case NOTE -> ofNote(cause);
-            case ADD -> ADDED_TO;
+            case ADD, JOIN -> ADDED_TO;
             case URGE -> URGED;
             case REMIND -> REMINDED;
             case RESOLVE -> RESOLVED;
@@ -115,7 +115,7 @@ public enum ChangeRule {
             case WITHDRAW -> WITHDRAWN;
             case MERGE -> MERGED;
             case RESTORE, UNMERGE -> RESTORED;
-            case JOIN, RATE, ADD_TASK, FINISH_TASK, CALL_BACK, LINK, TAG, EDIT -> OTHER;
+            case RATE, ADD_TASK, FINISH_TASK, CALL_BACK, LINK, TAG, EDIT -> OTHER;
         };
     }
 

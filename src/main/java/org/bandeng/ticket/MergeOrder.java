@@ -9,7 +9,7 @@ import java.util.Comparator;
  */
 public final class MergeOrder {
 
-    /** Puts the ticket that stays first. Between equals, the caller chooses. */
+    /** Puts the ticket that stays first. Between equals it is the one with a visit, or else the caller chooses. */
     public static final Comparator<Ticket> KEPT_FIRST = Comparator.comparing(
                     (Ticket ticket) -> ticket.status().isOpen())
             .thenComparing(Ticket::urgent)
@@ -19,7 +19,9 @@ public final class MergeOrder {
             .thenComparing(ticket -> ticket.countsElapsedTime() && ticket.waiting() == null)
             .thenComparing(ticket -> ticket.countsElapsedTime() && !ticket.allows(TicketAction.ACCEPT))
             .reversed()
-            .thenComparing(MergeOrder::pressingDeadline);
+            .thenComparing(MergeOrder::pressingDeadline)
+            .thenComparing(ticket -> ticket.appointment() == null)
+            .thenComparing(ticket -> ticket.proposal() == null);
 
     private MergeOrder() {}
 

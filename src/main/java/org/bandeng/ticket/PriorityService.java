@@ -47,6 +47,16 @@ public class PriorityService {
                 .flatMap(ticket -> raise(ticket, command));
     }
 
+    /** Returns the ticket with at least this priority. Call it with the ticket locked. */
+    Mono<Ticket> raiseTo(Ticket ticket, Priority priority, Actor actor) {
+        if (ticket.urgent() || priority.compareTo(ticket.labels().priority()) <= 0) {
+            return Mono.just(ticket);
+        }
+        return priority == Priority.TODAY
+                ? raise(ticket, command(actor, ""))
+                : ticketService.apply(ticket.withPriority(priority), command(actor, ""));
+    }
+
     /**
      * Makes a ticket an emergency, because its reporter tells of a danger. It is dispatched like a new one, even if somebody has
      * accepted the repair.

@@ -57,7 +57,7 @@ public enum TicketAction implements Coded {
     /** 合并: replaces the ticket with another one, which its reporters then follow. */
     MERGE(Sets.OPEN, MERGED, by(STAFF, RESIDENT)),
     /** 分开: takes a merge back. */
-    UNMERGE(from(MERGED), DISPATCHED, by(STAFF)),
+    UNMERGE(from(MERGED), DISPATCHED, by(STAFF, SYSTEM)),
 
     /** 进展: adds a progress note. */
     NOTE(Sets.ALIVE, null, by(STEWARD, STAFF, SYSTEM)),
@@ -82,11 +82,11 @@ public enum TicketAction implements Coded {
     /** 回访: records a follow-up call to the resident by somebody other than the resolver. */
     CALL_BACK(Sets.ALIVE, null, by(STAFF)),
     /** 关联: links the ticket to another one. */
-    LINK(Sets.ALIVE, null, by(STAFF)),
+    LINK(Sets.ALIVE, null, by(STAFF, SYSTEM)),
     /** 标签: changes the tags. */
     TAG(Sets.ALIVE, null, by(STAFF)),
     /** 优先级: changes the priority. */
-    PRIORITIZE(Sets.OPEN, null, by(RESIDENT, NEIGHBOUR, STAFF)),
+    PRIORITIZE(Sets.OPEN, null, by(RESIDENT, NEIGHBOUR, STAFF, SYSTEM)),
     /** 改内容: changes the summary. */
     EDIT(Sets.OPEN, null, by(STAFF)),
     /** 改类别: corrects the category. */

@@ -26,6 +26,7 @@ public class TicketCorrections {
 
     private final TicketService service;
     private final Reassignments reassignments;
+    private final SharedTickets shared;
     private final TransactionalOperator transaction;
 
     /**
@@ -66,7 +67,7 @@ public class TicketCorrections {
     }
 
     /**
-     * Sets the place that the resident supplied or corrected after reporting.
+     * Sets the place that the resident supplied or corrected after reporting. Followers stay at theirs.
      *
      * @param place null if the place is not in the directory
      * @return the ticket; empty if it does not exist or is no longer open
@@ -74,11 +75,17 @@ public class TicketCorrections {
     public Mono<Ticket> locate(TicketNumber number, @Nullable PlaceId place, String placeText) {
         return transaction.transactional(service.lockAndLoad(number)
                 .filter(ticket -> ticket.allows(TicketAction.RELOCATE))
+                .flatMap(ticket -> moves(ticket, place) ? shared.releaseFollowers(ticket) : Mono.just(ticket))
                 .flatMap(ticket -> correct(
                         ticket,
                         (ticket.placeText().isEmpty() ? ticket : ticket.appendToSummary(CORRECTION + placeText))
                                 .withPlace(place, placeText),
                         TicketCommand.of(TicketAction.RELOCATE, Actor.RESIDENT, placeText))));
+    }
+
+    /** A first place moves nobody's report, and neither does another floor or door of the same place. */
+    private static boolean moves(Ticket ticket, @Nullable PlaceId to) {
+        return ticket.place() == null ? !ticket.placeText().isEmpty() : !ticket.place().equals(to);
     }
 
     /**
@@ -92,6 +99,7 @@ public class TicketCorrections {
                 .filter(ticket -> ticket.isForToday()
                         ? ticket.status().isOpen()
                         : ticket.allows(TicketAction.ACCEPT) && !ticket.urgent())
+                .flatMap(shared::releaseFollowers)
                 .flatMap(ticket -> correct(
                         ticket,
                         ticket.withCategory(category, title),

@@ -57,9 +57,10 @@ public class TicketDataStore implements PersonalDataStore {
                                 note = case when type in ('rate', 'merge', 'link') or type = 'prioritize' and staff_id is not null then note else '' end
                                 where ticket_id = $1),
                             referrals as (update ticket_referral set request = '', answer = '', withdrawn_at = coalesce(withdrawn_at, created_at) where ticket_id = $1),
-                            tasks as (update ticket_task set title = '××', result = '' where ticket_id = $1)
+                            tasks as (update ticket_task set title = '××', result = '' where ticket_id = $1),
+                        followers as (update ticket_follower set words = '' where ticket_id = $1)
                         update ticket set summary = '', words = '', place_text = $2, tags = '{}', plate = '', bay = '', charger = '',
-                    words_forgotten = true where id = $1""", ticket.id, directory.nameOf(ticket.placeId)));
+                    merged_parking = '{}', words_forgotten = true where id = $1""", ticket.id, directory.nameOf(ticket.placeId)));
     }
 
     /** A ticket in which a resident may be named. It is their own if they reported it. */
@@ -138,12 +139,13 @@ public class TicketDataStore implements PersonalDataStore {
                         where ticket_id = any($2::bigint[])),
                     tasks as (update ticket_task set title = redact(title, $1), office = redact(office, $1), result = redact(result, $1)
                         where ticket_id = any($2::bigint[])),
-                    surveys as (update survey set comment = redact(comment, $1) where ticket_id = any($2::bigint[])),
+                    followers as (update ticket_follower set words = redact(words, $1) where ticket_id = any($2::bigint[])),
+                surveys as (update survey set comment = redact(comment, $1) where ticket_id = any($2::bigint[])),
                     corrections as (update staff_correction set words = redact(words, $1) where ticket_id = any($2::bigint[])),
                     assignments as (update volunteer_assignment set title = redact(title, $1) where ticket_number = any($3::bigint[]))
                 update ticket set summary = redact(summary, $1), words = redact(words, $1), place_text = redact(place_text, $1), tags = redact(tags, $1),
-                    plate = redact(plate, $1), bay = redact(bay, $1), charger = redact(charger, $1)
-                where id = any($2::bigint[]) and concat_ws(' ', summary, words, place_text, tags, plate, bay, charger) ~ $1""", redaction.pattern(), redaction.tickets(), redaction.numbers()));
+                    plate = redact(plate, $1), bay = redact(bay, $1), charger = redact(charger, $1), merged_parking = redact(merged_parking, $1)
+                where id = any($2::bigint[]) and concat_ws(' ', summary, words, place_text, tags, plate, bay, charger, merged_parking) ~ $1""", redaction.pattern(), redaction.tickets(), redaction.numbers()));
     }
 
     /** The history refuses any change without this. It lasts until the transaction ends. */

@@ -1,6 +1,7 @@
 package org.bandeng.ticket;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
@@ -20,6 +21,8 @@ public class TicketRelations {
     private final TicketStore store;
     private final TicketRepository tickets;
     private final PriorityService priorities;
+    private final MergedTickets merges;
+    private final SharedTickets shared;
 
     /**
      * Merges a duplicate into another ticket. The duplicate's reporters become followers of the target, which also gets
@@ -27,7 +30,8 @@ public class TicketRelations {
      *
      * @param version the version of the duplicate that the caller saw
      * @return the one that stays, or empty if either ticket is unknown; fails like {@link TicketService#change(TicketNumber, int,
-     *     TicketCommand)}, and also if the target is not open or is the same ticket, or if {@link PersonalAlarms} forbids it
+     *     TicketCommand)}, and also if the target is not open or is the same ticket, if {@link PersonalAlarms} forbids it, or if
+     *     the one that would end has an agreed visit
      */
     @Transactional
     public Mono<Ticket> merge(TicketNumber number, int version, TicketNumber into, StaffId staff) {
@@ -49,37 +53,50 @@ public class TicketRelations {
         if (!PersonalAlarms.mayMerge(duplicate, kept)) {
             return ValidationException.error("personal-alarm");
         }
-        TicketCommand merge = TicketCommand.of(TicketAction.MERGE, who, "→ " + kept.number());
-        return ticketService.apply(duplicate.withMergedInto(kept.id()), merge).flatMap(merged -> store.copyFollowers(
-                        merged, kept, ticketService.now())
-                .then(ticketService.lockAndLoad(kept.number()))
-                .flatMap(target -> ticketService.execute(
-                        target.withParking(target.parking().plus(merged.parking())),
-                        TicketCommand.of(TicketAction.LINK, who, "← " + merged.number()))));
+        if (duplicate.comingVisit(ticketService.now()).isPresent()) {
+            return ValidationException.error("agreed-visit");
+        }
+        TicketCommand link = TicketCommand.of(TicketAction.LINK, who, MergedTickets.MERGED + duplicate.number());
+        return merges.merge(duplicate, kept, who).flatMap(target -> ticketService.execute(target, link));
+    }
+
+    /** Returns whether an event records that staff have merged a duplicate into its ticket. */
+    public static boolean isMerge(TicketEvent event) {
+        return event.action() == TicketAction.LINK && event.note().startsWith(MergedTickets.MERGED);
     }
 
     /**
-     * Merges two tickets that their reporter calls one matter. The target gets the duplicate's words.
+     * Merges two tickets that their reporter calls one matter. The target gets the duplicate's words. If only the duplicate has an
+     * agreed visit, the two change roles.
      *
-     * @return the target; empty unless both are open, ordinary tickets of this resident
+     * @return the one that stays; empty unless both are open, ordinary tickets of this resident, and one has no agreed visit
      */
     @Transactional
     public Mono<Ticket> mergeByReporter(TicketNumber number, TicketNumber into, ResidentId reporter) {
         Predicate<Ticket> mergeable =
                 ticket -> ticket.resident().equals(reporter) && ticket.status().isOpen() && !ticket.urgent();
-        TicketCommand merge = TicketCommand.of(TicketAction.MERGE, Actor.RESIDENT, "→ " + into);
         return ticketService
                 .lockAndLoad(into)
                 .filter(mergeable.and(any -> !number.equals(into)))
                 .flatMap(target -> ticketService
                         .lockAndLoad(number)
                         .filter(mergeable)
-                        .flatMap(duplicate -> ticketService.apply(duplicate.withMergedInto(target.id()), merge))
-                        .delayUntil(merged -> store.copyFollowers(merged, target, ticketService.now()))
-                        .flatMap(merged -> takeOver(target, merged)));
+                        .flatMap(duplicate -> duplicate.comingVisit(ticketService.now()).isPresent()
+                                ? mergeOwn(target, duplicate)
+                                : mergeOwn(duplicate, target)));
     }
 
-    /** The duplicate's words, plate, bay, charger and priority must not get lost. */
+    /** Followers come along only to the same kind of problem at the same place. */
+    private Mono<Ticket> mergeOwn(Ticket duplicate, Ticket target) {
+        if (duplicate.comingVisit(ticketService.now()).isPresent()) {
+            return Mono.empty();
+        }
+        boolean same = duplicate.category().equals(target.category()) && Objects.equals(duplicate.place(), target.place());
+        return (same ? Mono.just(duplicate) : shared.releaseFollowers(duplicate))
+                .flatMap(own -> merges.merge(own, target, Actor.RESIDENT).flatMap(kept -> takeOver(kept, own)));
+    }
+
+    /** The duplicate's words and priority must not get lost. */
     private Mono<Ticket> takeOver(Ticket target, Ticket merged) {
         TicketCommand add = TicketCommand.of(TicketAction.ADD, Actor.RESIDENT, merged.words());
         Ticket worded = target.summary().contains(merged.summary()) ? target : target.appendToSummary(merged.summary());
@@ -87,14 +104,9 @@ public class TicketRelations {
         Labels.Priority priority = merged.labels().priority();
         boolean higher =
                 !merged.isForToday() && priority.compareTo(target.labels().priority()) > 0;
-        Ticket ranked = higher ? worded.withPriority(priority) : worded;
         return ticketService
-                .apply(ranked.withParking(target.parking().plus(merged.parking())), add)
-                .flatMap(added -> merged.isForToday() && !added.isForToday()
-                        ? priorities
-                                .makeForToday(added.number(), Actor.RESIDENT, "")
-                                .defaultIfEmpty(added)
-                        : Mono.just(added));
+                .apply(higher ? worded.withPriority(priority) : worded, add)
+                .flatMap(added -> priorities.raiseTo(added, priority, Actor.RESIDENT));
     }
 
     /**
@@ -104,20 +116,7 @@ public class TicketRelations {
      */
     @Transactional
     public Mono<Ticket> unmerge(TicketNumber number, StaffId staff) {
-        TicketCommand note = TicketCommand.of(TicketAction.LINK, Actor.staff(staff), "≠ " + number);
-        return ticketService.lockAndLoad(number).flatMap(merged -> ticketService
-                .takeBack(merged, TicketAction.UNMERGE, staff)
-                .delayUntil(restored -> targetOf(merged)
-                        .expand(this::targetOf)
-                        .concatMap(
-                                target -> store.removeFollowers(merged, target).thenReturn(target))
-                        .filter(target -> target.allows(TicketAction.LINK))
-                        .concatMap(target -> ticketService.change(target.number(), note))));
-    }
-
-    /** The target may have been merged in turn, and has then passed its followers on. */
-    private Mono<Ticket> targetOf(Ticket ticket) {
-        return Mono.justOrEmpty(ticket.mergedInto()).flatMap(tickets::find);
+        return merges.unmerge(number, Actor.staff(staff));
     }
 
     /**

@@ -224,12 +224,17 @@ public class TicketRepository {
                 staff);
     }
 
-    /** Returns whether an emergency was merged into the ticket. The status lets the query use an index. */
-    Mono<Boolean> hasMergedEmergency(Ticket ticket) {
-        return sql.queryFirst(
-                Boolean.class,
-                "select exists (select 1 from ticket where status = 'merged' and merged_into = $1 and urgent)",
+    /** Returns the tickets that were merged into this one directly, oldest first. The status lets the query use an index. */
+    Flux<Ticket> duplicatesOf(Ticket ticket) {
+        return sql.query(
+                Ticket.class,
+                "select " + COLUMNS + "from ticket where status = 'merged' and merged_into = $1 order by id",
                 ticket.id());
+    }
+
+    /** Returns the ticket, then all that were merged into it or into those. */
+    public Flux<Ticket> withDuplicates(Ticket ticket) {
+        return Mono.just(ticket).expand(this::duplicatesOf);
     }
 
     /** Returns all current and former assignees. */

@@ -11,6 +11,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Markup;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
@@ -48,7 +49,7 @@ public class TicketService {
     private final ObjectProvider<ResolutionPhotos> resolutionPhotos;
     private final OfficeSettings community;
     private final Reassignments reassignments;
-    private final TriageService triages;
+    private final ObjectProvider<SharedTickets> shared;
     private final List<TicketListener> listeners;
     private final TransactionalOperator transaction;
     private final Clock clock;
@@ -109,7 +110,8 @@ public class TicketService {
     /**
      * Gives a ticket that a low rating reopened back to its resolver, as resolved. Call it once the rating is corrected.
      *
-     * @return the ticket; empty if it was reopened for another reason, or the remaining ratings still deny the fix
+     * @return the ticket; empty if it was reopened for another reason, the remaining ratings still deny the fix, or another report
+     *     has joined it since
      */
     public Mono<Ticket> undoReopening(TicketNumber number, ResolutionFeedback.Tally tally) {
         return transaction.transactional(lockAndLoad(number)
@@ -121,6 +123,9 @@ public class TicketService {
                         .takeLast(1)
                         .next()
                         .filter(pair -> pair.get(1).cause() == ChangeReason.LOW_MARK)
+                        .filterWhen(pair -> tickets.history(ticket)
+                                .skip(pair.get(1).version())
+                                .all(later -> later.action() != TicketAction.JOIN && !TicketRelations.isMerge(later)))
                         .flatMap(pair -> write(ticket, undoCommand(pair.get(0).ticket())))));
     }
 
@@ -161,15 +166,16 @@ public class TicketService {
 
     /** Takes a resolution back. Fails like {@link #change(TicketNumber, int, TicketCommand)}. */
     public Mono<Ticket> undoResolution(TicketNumber number, int version, StaffId staff) {
-        return changeIfVersionMatches(number, version, ticket -> takeBack(ticket, TicketAction.REOPEN, staff));
+        return changeIfVersionMatches(number, version, ticket -> takeBack(ticket, TicketAction.REOPEN, Actor.staff(staff)));
     }
 
     /**
      * Returns an ended ticket to the status, assignee, deadlines and visit that it had last. It is dispatched anew if that deadline has
      * passed, or its assignee can no longer work on it.
      */
-    Mono<Ticket> takeBack(Ticket ended, TicketAction action, StaffId staff) {
-        TicketCommand undo = TicketCommand.of(action, Actor.staff(staff), "").because(ChangeReason.UNDONE);
+    Mono<Ticket> takeBack(Ticket ended, TicketAction action, Actor actor) {
+        TicketCommand undo = TicketCommand.of(action, actor, "")
+                .because(actor.equals(Actor.SYSTEM) ? ChangeReason.CARRIED_ON : ChangeReason.UNDONE);
         if (!ended.allows(action)) {
             return Mono.error(new IllegalTicketActionException(ended, action, undo.actor()));
         }
@@ -203,7 +209,7 @@ public class TicketService {
                         .hasElement(neighbour)
                         .flatMap(follows -> follows
                                 ? Mono.just(ticket)
-                                : store.follow(ticket.id(), neighbour, now())
+                                : store.follow(ticket.id(), neighbour, Markup.strip(note), now())
                                         .then(apply(
                                                 ticket, TicketCommand.of(TicketAction.JOIN, Actor.NEIGHBOUR, note))))));
     }
@@ -286,7 +292,7 @@ assignmentPolicy.aboveByHand(ticket).isPresent(),
             case RESTORE -> withLastVisit(ticket).flatMap(withdrawn -> reassign(withdrawn, ticketCommand));
             case RESOLVE -> checkResolvable(ticket, ticketCommand).then(Mono.defer(() -> apply(ticket, ticketCommand)));
             case WITHDRAW ->
-                checkWithdrawable(ticket, ticketCommand).then(Mono.defer(() -> apply(ticket, ticketCommand)));
+                shared.getObject().prepareWithdrawal(ticket, ticketCommand).flatMap(own -> apply(own, ticketCommand));
             case ADD ->
                 apply(withAddition(ticket, ticketCommand), ticketCommand).flatMap(this::resumeIfWaitingForResident);
             default -> apply(ticket, ticketCommand);
@@ -315,17 +321,6 @@ assignmentPolicy.aboveByHand(ticket).isPresent(),
         return accepted || ticketCommand.actor().kind() != Actor.Kind.RESIDENT
                 ? ticket
                 : ticket.appendToSummary(ticketCommand.note());
-    }
-
-    /** Fails if a resident withdraws an alarm that only staff can lower. */
-    private Mono<Void> checkWithdrawable(Ticket ticket, TicketCommand command) {
-        return command.actor().kind() != Actor.Kind.RESIDENT
-                ? Mono.empty()
-                : triages.allowsLowering(ticket, command.note())
-                        .flatMap(allowed -> allowed
-                                ? Mono.empty()
-                                : Mono.error(
-                                        new IllegalTicketActionException(ticket, command.action(), command.actor())));
     }
 
     /** Fails if a subtask is open or a required photo is missing. */
@@ -410,7 +405,7 @@ assignmentPolicy.aboveByHand(ticket).isPresent(),
                 .thenReturn(next);
     }
 
-    private Mono<Void> recordEvent(Ticket ticket, TicketCommand command) {
+    Mono<Void> recordEvent(Ticket ticket, TicketCommand command) {
         TicketEvent event = new TicketEvent(
                 0, command.action(), command.actor(), ticket, command.cause(), command.note(), command.isPrivate());
         return store.append(event)

@@ -14,6 +14,7 @@ import org.bandeng.data.Write;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Writes tickets, for {@link TicketService}, inside its transactions. */
@@ -66,7 +67,7 @@ class TicketStore {
 
     private static final Write<Follower> FOLLOW = Write.change(
             Follower.class,
-            "insert into ticket_follower (ticket_id, resident_id, joined_at) select ticket, resident, at from given");
+            "insert into ticket_follower (ticket_id, resident_id, joined_at, words) select ticket, resident, at, words from given");
 
     private final Sql sql;
     private final AtomicLong reservations = new AtomicLong();
@@ -88,7 +89,8 @@ class TicketStore {
 
     private record Seen(TicketId ticket, String rowVersion) {}
 
-    private record Follower(TicketId ticket, ResidentId resident, Instant at) {}
+    /** @param words what they reported when they joined; empty if a merge has brought them */
+    record Follower(TicketId ticket, ResidentId resident, Instant at, String words) {}
 
     /** Makes the caller's unit of work fail if the ticket changes, or its reporter is locked, before the unit is stored. */
     Mono<Void> requireUnchanged(StoredTicket read) {
@@ -120,6 +122,10 @@ class TicketStore {
      * @param dispatched whether it is stored as its second version at once, which saves writing the row and its indexes twice
      */
     Mono<Ticket> insert(NewTicket ticket, Assignment assignment, boolean dispatched, Instant now) {
+        return insert(ticket, ticket.today() ? Labels.Priority.TODAY : Labels.Priority.NORMAL, assignment, dispatched, now);
+    }
+
+    Mono<Ticket> insert(NewTicket ticket, Labels.Priority priority, Assignment assignment, boolean dispatched, Instant now) {
         return sql.read(RESERVE, new Reservation(reservations.incrementAndGet()))
                 .single()
                 .map(serials -> new Ticket(
@@ -138,7 +144,7 @@ class TicketStore {
                         dispatched ? assignment : assignment.withAssignee(null),
                         null,
                         null,
-                        new Labels(ticket.today() ? Labels.Priority.TODAY : Labels.Priority.NORMAL, List.of()),
+                        new Labels(priority, List.of()),
                         null,
                         null,
                         null,
@@ -149,10 +155,42 @@ class TicketStore {
     }
 
     /** Adds a resident who does not follow the ticket yet. */
-    Mono<Void> follow(TicketId ticket, ResidentId resident, Instant now) {
+    Mono<Void> follow(TicketId ticket, ResidentId resident, String words, Instant now) {
         return LoadedTickets.current()
                 .doOnNext(all -> all.addFollower(ticket, resident))
-                .then(sql.write(FOLLOW, new Follower(ticket, resident, now)));
+                .then(sql.write(FOLLOW, new Follower(ticket, resident, now, words)));
+    }
+
+    Mono<Void> unfollow(TicketId ticket, ResidentId resident) {
+        return sql.execute("delete from ticket_follower where ticket_id = $1 and resident_id = $2", ticket, resident);
+    }
+
+    /** Removes all followers and returns them, the earliest first. */
+    Flux<Follower> removeAllFollowers(TicketId ticket) {
+        return sql.query(Follower.class, """
+                with gone as (delete from ticket_follower where ticket_id = $1 returning *)
+                select ticket_id as ticket, resident_id as resident, joined_at as at, words from gone order by joined_at, resident_id""", ticket);
+    }
+
+    /** Notes which of a duplicate's plates, bays and chargers are new to the ticket that stays. */
+    Mono<Void> addMergedParking(Ticket target, Ticket duplicate) {
+        List<String> brought = duplicate.parking().without(target.parking().values()).values();
+        return brought.isEmpty()
+                ? Mono.empty()
+                : sql.execute(
+                        "update ticket set merged_parking = merged_parking || $2::text[] where id = $1", target.id(), brought);
+    }
+
+    /** Returns the plates, bays and chargers that a ticket has only from merges. */
+    Flux<String> mergedParking(Ticket ticket) {
+        return sql.query(String.class, "select unnest(merged_parking) from ticket where id = $1", ticket.id());
+    }
+
+    Mono<Void> removeMergedParking(Ticket ticket, List<String> values) {
+        return sql.execute(
+                "update ticket set merged_parking = array(select unnest(merged_parking) except select unnest($2::text[])) where id = $1",
+                ticket.id(),
+                values);
     }
 
     /** Stores the next version. The history refuses its event if another change has taken that version. */

@@ -91,11 +91,15 @@ public class TriageService {
                 : Mono.just(true);
     }
 
-    /** Returns whether only staff may lower an alarm. Its reporter cannot speak for an emergency that was merged into it. */
+    /** Returns whether only staff may lower an alarm. Its reporter cannot speak for its followers, or for an emergency that was merged into it. */
     public Mono<Boolean> isStaffOnly(Ticket alarm, Triage triage) {
         return EmergencyCards.of(dialogs.release()).isStaffOnly(triage)
                 ? Mono.just(true)
-                : tickets.hasMergedEmergency(alarm);
+                : tickets.followersOf(alarm.id())
+                        .hasElements()
+                        .flatMap(followed -> followed
+                                ? Mono.just(true)
+                                : tickets.duplicatesOf(alarm).any(Ticket::urgent));
     }
 
     private Triage classify(List<String> texts) {

@@ -156,7 +156,7 @@ class AppointmentStoriesIT extends TownStories {
     }
 
     @Test
-    void aLaterAssigneeGetsTheWordsAndAMergeCancelsTheVisit() throws Exception {
+    void aLaterAssigneeGetsTheWordsAndAMergeKeepsTheVisit() throws Exception {
         TicketNumber number = leakAt("5号楼2单元201");
         TicketNumber other = TestResident.of(program).reports("8号楼2单元楼道灯坏了");
         program.bean(AppointmentService.class)
@@ -168,9 +168,8 @@ class AppointmentStoriesIT extends TownStories {
 
         TicketRelations relations = program.bean(TicketRelations.class);
         relations.merge(number, stored(number).version(), other, wangFang.id()).block();
-        assertThat(hears(auntLi, "取消了")).contains("上午10点");
-        relations.unmerge(number, wangFang.id()).block();
-        assertThat(hears(auntLi, "王芳已经确认")).contains("上午10点");
+        assertThat(stored(number).appointment()).isEqualTo(in(1, 10));
+        assertThat(stored(other).mergedInto()).isEqualTo(stored(number).id());
     }
 
     private TicketNumber agreedWithZhao(String home, TestResident resident, Appointment time) throws Exception {

@@ -156,7 +156,8 @@ public class FollowUpHandlers implements CommandHandlers {
         return actions.execute(new DialogAction.Merge(number(command), duplicate), context)
                 .flatMap(outcome -> {
                     Map<String, String> values = ticketVariables(outcome);
-                    values.put("number", duplicate);
+                    // The one with an agreed visit stays.
+                    values.put("number", duplicate.equals(values.get("ticket.number")) ? number(command) : duplicate);
                     return isTrue("changed", outcome)
                             ? say("tickets-merged", values, context.withoutSideQuestion())
                             : run(command, context);
@@ -172,14 +173,13 @@ public class FollowUpHandlers implements CommandHandlers {
         return inScript && !enquiry
                 ? run(command, context)
                 : actions.execute(new DialogAction.Withdraw(number(command), text(command)), context)
-                        .flatMap(outcome -> say(
-                                isTrue("withdrawn", outcome) ? "withdraw-done" : "withdraw-too-late",
-                                Map.of(
-                                        "ticket.number",
-                                        number(command),
-                                        NotificationTexts.KIND,
-                                        enquiry ? "enquiry" : ""),
-                                context));
+                        .flatMap(outcome -> {
+                            Map<String, String> values = ticketVariables(outcome);
+                            values.put("ticket.number", number(command));
+                            values.put(NotificationTexts.KIND, enquiry ? "enquiry" : "");
+                            String usual = isTrue("withdrawn", outcome) ? "withdraw-done" : "withdraw-too-late";
+                            return say(outcome.values().getOrDefault(DialogActionExecutor.UNCHANGED, usual), values, context);
+                        });
     }
 
     private Mono<TurnResult> restore(FollowUpCommand.Restore command, MessageContext context) {

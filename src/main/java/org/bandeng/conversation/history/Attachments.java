@@ -50,9 +50,27 @@ public class Attachments {
 
     /** Returns a ticket's pictures, voice messages and videos that have been downloaded. */
     public Flux<Attachment> mediaOf(long ticket) {
-        return sql.query(Attachment.class, """
-                        select e.id, e.kind, m.direction = 'in' as by_resident, m.created_at as at from message m join media e on e.id = m.media_id
-                        where m.ticket_id = $1 and e.status = 'stored' order by m.id""", ticket);
+        return sentFor(ticket).map(Sent::attachment);
+    }
+
+    /** An attachment, and the resident whose conversation it is in. */
+    public record Sent(ResidentId resident, Attachment attachment) {}
+
+    /** Like {@link #mediaOf}, with the conversation of each. */
+    public Flux<Sent> sentFor(long ticket) {
+        return sql.query(Sent.class, """
+                select m.resident_id, e.id, e.kind, m.direction = 'in' as by_resident, m.created_at as at
+                from message m join media e on e.id = m.media_id
+                where m.ticket_id = $1 and e.status = 'stored' order by m.id""", ticket);
+    }
+
+    /** Moves what a resident has sent about one ticket to another. */
+    public Mono<Void> move(ResidentId resident, long from, long to) {
+        return sql.execute(
+                "update message set ticket_id = $3 where resident_id = $1 and ticket_id = $2 and direction = 'in'",
+                resident,
+                from,
+                to);
     }
 
     /**

@@ -16,6 +16,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.history.Attachments;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.MergedTickets;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
@@ -36,6 +37,7 @@ class TicketViews {
     private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("yyyy年M月d日 HH:mm");
 
     private final TicketRepository tickets;
+    private final MergedTickets merges;
     private final SurveyService surveys;
     private final Attachments attachments;
     private final StaffRepository staff;
@@ -45,13 +47,27 @@ class TicketViews {
     private final Clock clock;
 
     Mono<TicketView> of(Ticket ticket) {
-        return staff.names()
-                .flatMap(names -> tickets.history(ticket).collectList().flatMap(history -> attachments
-                        .mediaOf(ticket.id().value())
-                        .collectList()
-                        .zipWith(
-                                surveys.ofReporter(ticket).collectList(),
-                                (media, asked) -> toView(ticket, history, media, asked, names))));
+        return Mono.zip(
+                        merges.asSeenByReporter(ticket),
+                        tickets.history(ticket).collectList(),
+                        attachments
+                                .sentFor(ticket.id().value())
+.filterWhen(sent -> isOwnOrOfWork(sent, ticket))
+.map(Attachments.Sent::attachment)
+                                .collectList(),
+                        surveys.ofReporter(ticket).collectList(),
+                        staff.names())
+                .map(found -> toView(found.getT1(), found.getT2(), found.getT3(), found.getT4(), found.getT5()));
+    }
+
+    /** A neighbour's picture may show their home or their car. */
+    private Mono<Boolean> isOwnOrOfWork(Attachments.Sent sent, Ticket ticket) {
+        if (sent.resident().equals(ticket.resident())) {
+            return Mono.just(true);
+        }
+        return sent.attachment().byResident()
+                ? staff.findByResident(sent.resident()).hasElement()
+                : Mono.just(false);
     }
 
     private TicketView toView(

@@ -9,10 +9,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.chinese.Excerpt;
-import org.bandeng.chinese.Markup;
 import org.bandeng.community.ParkingDetails;
-import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentRepository;
@@ -33,6 +30,7 @@ import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.PriorityService;
+import org.bandeng.ticket.SharedTickets;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
@@ -56,11 +54,12 @@ import reactor.core.publisher.Mono;
 class TicketActionExecutor implements DialogActionExecutor {
 
     private static final int TICKETS_SHOWN = 8;
-    private static final int MAX_NAME_LENGTH = 20;
 
     private final TicketService ticketService;
     private final TicketCorrections ticketCorrections;
     private final TicketRelations relations;
+    private final SharedTickets shared;
+    private final ResidentActions residentActions;
     private final TicketRepository tickets;
     private final SimilarTickets similarTickets;
     private final SurveyService surveys;
@@ -72,7 +71,6 @@ class TicketActionExecutor implements DialogActionExecutor {
     private final TicketFormatter formatter;
     private final PriorityService priorities;
     private final ComplaintMarks complaints;
-    private final PhoneContacts contacts;
     private final PhoneQuestion phoneQuestion;
     private final Clock clock;
     private final Map<Class<?>, DialogActionExecutor> executors = executors();
@@ -104,7 +102,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                         (again, context) -> applyWithNote(again.ticket(), TicketAction.REOPEN, again.note(), context)),
                 values(DialogAction.LocateTicket.class, this::locate),
                 values(DialogAction.Withdraw.class, this::withdraw),
-                values(DialogAction.Rate.class, this::rate),
+                values(DialogAction.Rate.class, (action, context) -> residentActions.rate(action, context)),
                 values(DialogAction.Prioritize.class, this::prioritize),
                 values(DialogAction.RaiseAlarm.class, this::raiseAlarm),
                 values(DialogAction.LowerAlarm.class, this::lowerAlarm),
@@ -117,11 +115,11 @@ class TicketActionExecutor implements DialogActionExecutor {
                 values(DialogAction.Merge.class, this::merge),
                 values(DialogAction.Complain.class, this::complain),
                 values(DialogAction.Restore.class, this::restore),
-                silent(DialogAction.Remark.class, this::remark),
+                silent(DialogAction.Remark.class, (action, context) -> residentActions.remark(action, context)),
                 silent(DialogAction.HandOver.class, (action, context) -> residents.handOver(context.sender())),
                 silent(DialogAction.HandBack.class, (action, context) -> residents.handBack(context.sender())),
-                silent(DialogAction.BindHome.class, this::bindHome),
-                silent(DialogAction.SaveContact.class, this::saveContact));
+                silent(DialogAction.BindHome.class, (action, context) -> residentActions.bindHome(action, context)),
+                silent(DialogAction.SaveContact.class, (action, context) -> residentActions.saveContact(action, context)));
     }
 
     private static <A> Map.Entry<Class<?>, DialogActionExecutor> on(
@@ -206,7 +204,9 @@ class TicketActionExecutor implements DialogActionExecutor {
                 action.ticket(),
                 "changed",
                 context,
-                ticket -> ticketCorrections.noteParking(ticket.number(), said, action.adds(), action.note()));
+                ticket -> isReporter(ticket, context)
+                        ? ticketCorrections.noteParking(ticket.number(), said, action.adds(), action.note())
+                        : addWords(ticket, action.note(), context));
     }
 
     private Mono<Map<String, String>> retractRating(DialogAction.RetractRating action, MessageContext context) {
@@ -272,16 +272,6 @@ class TicketActionExecutor implements DialogActionExecutor {
                 .defaultIfEmpty(Map.of("restored", "false"));
     }
 
-    private Mono<Void> saveContact(DialogAction.SaveContact contact, MessageContext context) {
-        String name = Excerpt.start(Markup.strip(contact.name()).strip(), MAX_NAME_LENGTH);
-        String phone = contact.phone().strip();
-        return contacts.contact(context.resident().id())
-                .flatMap(known -> contacts.update(
-                        context.resident().id(),
-                        name.isEmpty() ? known.name() : name,
-                        phone.isEmpty() ? known.phone() : phone));
-    }
-
     private Mono<Map<String, String>> open(DialogAction.OpenTicket open, MessageContext context) {
         // An estate is too wide to answer a script's question, but better than no place.
         Optional<Place> estate = Optional.of(open.words())
@@ -344,7 +334,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 .defaultIfEmpty(Actor.RESIDENT);
     }
 
-    private static Optional<Place> place(String id, MessageContext context) {
+    static Optional<Place> place(String id, MessageContext context) {
         return id.isEmpty() ? Optional.empty() : context.directory().place(new PlaceId(Long.parseLong(id)));
     }
 
@@ -430,34 +420,45 @@ class TicketActionExecutor implements DialogActionExecutor {
                 .defaultIfEmpty(Map.of("reopened", "false"));
     }
 
-    /** Withdraws a ticket. Only its reporter may do so, not a follower. */
+    /** Withdraws the sender's own report. A ticket that others share goes on for them, and the receipt says so. */
     private Mono<Map<String, String>> withdraw(DialogAction.Withdraw withdraw, MessageContext context) {
         return findReportedOrFollowed(withdraw.ticket(), context)
-                .filter(ticket -> ticket.resident().equals(context.resident().id()))
-                .flatMap(ticket -> attach(ticket, context)
-                        .then(ticketService.change(
-                                ticket.number(),
-                                TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, withdraw.note())))
-                        .map(changed -> with(scriptVariables(changed, context), "withdrawn", "true"))
-                        .onErrorResume(
-                                IllegalTicketActionException.class,
-                                over -> Mono.just(with(scriptVariables(ticket, context), "withdrawn", "false"))))
+                .delayUntil(ticket -> attach(ticket, context))
+                .flatMap(ticket -> withdraw(ticket, withdraw.note(), context)
+                        .map(values -> with(values, "withdrawn", "true"))
+                        .onErrorComplete(IllegalTicketActionException.class)
+                        .defaultIfEmpty(with(scriptVariables(ticket, context), "withdrawn", "false")))
                 .defaultIfEmpty(Map.of("withdrawn", "false"));
+    }
+
+    private Mono<Map<String, String>> withdraw(Ticket ticket, String words, MessageContext context) {
+        if (!isReporter(ticket, context)) {
+            return shared.unfollow(ticket.number(), context.sender(), words)
+                    .map(left -> with(scriptVariables(left, context), UNCHANGED, "unfollowed"));
+        }
+        return tickets.followersOf(ticket.id()).hasElements().flatMap(followed -> ticketService
+                .change(ticket.number(), TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, words))
+                .map(changed -> scriptVariables(changed, context))
+                .map(values -> followed ? with(values, UNCHANGED, "withdrawn-for-you") : values));
     }
 
     private Mono<Map<String, String>> locate(DialogAction.LocateTicket locate, MessageContext context) {
         PlaceId place = place(locate.place(), context).map(Place::id).orElse(null);
         return findReportedOrFollowed(locate.ticket(), context)
-                .flatMap(
-                        ticket -> ticket.placeText().equals(locate.placeText()) && Objects.equals(ticket.place(), place)
-                                ? unchanged(ticket, "place-unchanged", context)
-                                : ticketCorrections
-                                        .locate(ticket.number(), place, locate.placeText())
-                                        .delayUntil(moved -> keepRestOfAnswer(moved, context))
-                                        .flatMap(moved -> moved.urgent()
-                                                ? withTold(moved, context)
-                                                : Mono.just(scriptVariables(moved, context)))
-                                        .switchIfEmpty(Mono.defer(() -> unchanged(ticket, "place-final", context))))
+                .flatMap(ticket -> {
+                    if (!isReporter(ticket, context)) {
+                        return unchanged(ticket, "place-shared", context);
+                    }
+                    if (ticket.placeText().equals(locate.placeText()) && Objects.equals(ticket.place(), place)) {
+                        return unchanged(ticket, "place-unchanged", context);
+                    }
+                    return ticketCorrections
+                            .locate(ticket.number(), place, locate.placeText())
+                            .delayUntil(moved -> keepRestOfAnswer(moved, context))
+                            .flatMap(moved ->
+                                    moved.urgent() ? withTold(moved, context) : Mono.just(scriptVariables(moved, context)))
+                            .switchIfEmpty(Mono.defer(() -> unchanged(ticket, "place-final", context)));
+                })
                 .defaultIfEmpty(Map.of());
     }
 
@@ -500,19 +501,6 @@ class TicketActionExecutor implements DialogActionExecutor {
         return more;
     }
 
-    /** Stores the home address if the place is in the directory. */
-    private Mono<Void> bindHome(DialogAction.BindHome bind, MessageContext context) {
-        return Mono.justOrEmpty(place(bind.place(), context))
-                .flatMap(place -> residents.updateHome(
-                        context.resident().id(), place.id(), roomIn(bind.placeText(), place.fullName())));
-    }
-
-    private static String roomIn(String placeText, String placeName) {
-        return placeText.startsWith(placeName)
-                ? placeText.substring(placeName.length()).strip()
-                : "";
-    }
-
     private Mono<Input.Outcome> find(MessageContext context) {
         return tickets.reportedOrFollowedBy(context.resident().id(), TICKETS_SHOWN)
                 .map(ticket -> ticket.asSeenBy(context.resident().id(), context.directory()))
@@ -533,25 +521,5 @@ class TicketActionExecutor implements DialogActionExecutor {
 
     private static Optional<Place> placeOf(Ticket ticket, MessageContext context) {
         return Optional.ofNullable(ticket.place()).flatMap(context.directory()::place);
-    }
-
-    private Mono<Map<String, String>> rate(DialogAction.Rate rate, MessageContext context) {
-        return Mono.justOrEmpty(TicketNumber.parse(rate.ticket()))
-                .flatMap(number -> surveys.rate(context.resident().id(), number, rate.score()))
-                .defaultIfEmpty(new SurveyService.RatingResult(false, false))
-                .flatMap(rated -> {
-                    Map<String, String> known =
-                            Map.of("low", String.valueOf(rated.low()), "reopened", String.valueOf(rated.reopened()));
-                    return rated.low()
-                            ? residents.handOver(context.resident().id()).thenReturn(known)
-                            : Mono.just(known);
-                });
-    }
-
-    private Mono<Void> remark(DialogAction.Remark remark, MessageContext context) {
-        return remark.words().isEmpty()
-                ? Mono.empty()
-                : Mono.justOrEmpty(TicketNumber.parse(remark.ticket()))
-                        .flatMap(number -> surveys.addComment(context.resident().id(), number, remark.words()));
     }
 }

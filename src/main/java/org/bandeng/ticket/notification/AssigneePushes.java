@@ -3,6 +3,7 @@ package org.bandeng.ticket.notification;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ParkingDetails;
@@ -12,6 +13,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
 import org.bandeng.notification.staff.MaskedNumbers;
@@ -59,6 +61,17 @@ class AssigneePushes {
 
     /** Sends a notice to a colleague who gets pushes and may hear of the ticket. */
     Mono<Void> send(StaffMember member, String notice, Ticket ticket, TicketEvent event) {
+        return send(member, notice, ticket, event, "");
+    }
+
+    /** Sends words about an event's ticket as {@link #ADDED}, by which an office has chosen the template, but with another text. */
+    Mono<Void> sendAddition(StaffMember member, String wording, TicketEvent event, String words) {
+        TicketEvent worded = new TicketEvent(
+                event.id(), event.action(), event.actor(), event.ticket(), event.cause(), words, event.isPrivate());
+        return send(member, ADDED, event.ticket(), worded, wording);
+    }
+
+    private Mono<Void> send(StaffMember member, String notice, Ticket ticket, TicketEvent event, String wording) {
         Mono<Ticket> seen = viewers.asSeenBy(member, ticket)
                 .switchIfEmpty(
                         (notice.equals(UNASSIGNED) && ticket.urgent()) || notice.equals(NO_DANGER)
@@ -66,16 +79,16 @@ class AssigneePushes {
                                 : Mono.empty());
         return Mono.justOrEmpty(member.recipient())
                 .flatMap(resident -> viewers.visibilityOf(member)
-                        .flatMap(visibility -> seen.map(shown -> new Push(resident, visibility, notice, shown, event))))
+                        .flatMap(visibility -> seen.map(shown -> new Push(resident, visibility, notice, wording, shown, event))))
                 .flatMap(push ->
                         contactFacts(push).flatMap(contact -> nameIn(push).map(name -> message(push, contact, name))))
                 .flatMap(message -> outbox.put(message.toStaff(member.id())))
                 .then();
     }
 
-    /** A push whose ticket is already masked for its recipient. */
+    /** A push whose ticket is already masked for its recipient. Its wording is empty unless the caller has chosen one. */
     private record Push(
-            ResidentId recipient, TicketVisibility visibility, String notice, Ticket ticket, TicketEvent event) {}
+            ResidentId recipient, TicketVisibility visibility, String notice, String wording, Ticket ticket, TicketEvent event) {}
 
     private Mono<Map<String, String>> contactFacts(Push push) {
         ResidentId reporter = push.ticket.resident();
@@ -114,7 +127,7 @@ class AssigneePushes {
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
         facts.put("summary", ticket.summary());
         facts.put("time", formatter.timestamp(push.event.at()));
-        facts.put("note", showsNote(push) ? push.visibility.mask(ticket, push.event.note()) : "");
+        facts.put("note", note(push));
         OutgoingMessage message = OutgoingMessage.ofEvent(
                 push.recipient,
                 push.notice,
@@ -131,6 +144,15 @@ class AssigneePushes {
             return message.keepingReserve();
         }
         return ticket.urgent() ? message.urgent() : message;
+    }
+
+    /** Somebody who has lost the ticket still reads what was said of their work, without names and numbers. */
+    private static String note(Push push) {
+        ChangeReason cause = push.event.cause();
+        if ((cause == ChangeReason.RATED || cause == ChangeReason.NOT_FIXED) && !push.visibility.covers(push.ticket)) {
+            return PersonalData.mask(push.event.note());
+        }
+        return showsNote(push) ? push.visibility.mask(push.ticket, push.event.note()) : "";
     }
 
     /**
@@ -150,6 +172,7 @@ class AssigneePushes {
                 push.ticket.isForToday() && (push.notice.equals(OFFERED) || push.notice.equals(UNASSIGNED));
         String text = (offersToday ? texts.render("work-today-label", facts) : "")
                 + texts.renderFilledLines(wording(push), facts)
+                + reason(push, facts, texts)
                 + parking(push, texts)
                 + (asksForOwner(push) ? "\n" + texts.render("work-car-hint", facts) : "");
         if (facts.containsKey("phone")) {
@@ -164,6 +187,15 @@ class AssigneePushes {
         return push.notice.equals(OFFERED) && !push.ticket.parking().plate().isEmpty();
     }
 
+    /** Says why a ticket comes or goes, if residents are the cause. */
+    private static String reason(Push push, Map<String, String> facts, NotificationTexts texts) {
+        ChangeReason cause = push.event.cause();
+        boolean explains = cause == ChangeReason.LOW_MARK || cause == ChangeReason.NOT_FIXED || cause == ChangeReason.CARRIED_ON;
+        return explains && !push.notice.equals(DETAILS)
+                ? "\n" + texts.renderFilledLines("work-because-" + Objects.requireNonNull(cause).code(), facts)
+                : "";
+    }
+
     /** Whoever is sent to the place, or hears more about it, reads what to look for. */
     private static String parking(Push push, NotificationTexts texts) {
         ParkingDetails details = push.ticket.parking();
@@ -173,6 +205,12 @@ class AssigneePushes {
     }
 
     private static String wording(Push push) {
+        if (!push.wording.isEmpty()) {
+            return push.wording;
+        }
+        if (push.event.cause() == ChangeReason.UNFOLLOWED) {
+            return "work-unfollowed";
+        }
         if (push.notice.equals("work-relocated") && push.event.cause() == ChangeReason.PLACE_RENAMED) {
             return "work-place-renamed";
         }

@@ -66,6 +66,11 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
 
     /** Returns the notice of the event itself for the reporters, or an empty string. */
     String toReporters() {
+        // Followers must learn their new number, also in an emergency.
+        return event.cause() == ChangeReason.CARRIED_ON ? ChangeRule.RESTORED.getReporterNotice() : ownNoticeToReporters();
+    }
+
+    private String ownNoticeToReporters() {
         if ((event.isPrivate() && rule() != ChangeRule.PLACE_RENAMED)
                 || (isLeftToWarnings() && rule() != ChangeRule.RELOCATED)) {
             return "";
@@ -122,15 +127,19 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
             case RELOCATED -> isOfferedAnew() ? AssigneePushes.OFFERED : when(movesPlace(), notice);
             case RECATEGORIZED -> when(after().status() == TicketStatus.DISPATCHED, AssigneePushes.OFFERED);
             case REMINDED -> when(after().status().isOpen(), notice);
-            case ADDED_TO -> when(after().status().isOpen() && !continuesRun(), notice);
+            case ADDED_TO -> when(after().status().isOpen() && !continuesRun() && !isSilentJoin(), notice);
             case URGED -> when(event.cause() != ChangeReason.COMPLAINT || !continuesRun(), notice);
             default -> notice;
         };
     }
 
+    private boolean isSilentJoin() {
+        return event.action() == TicketAction.JOIN && event.note().isBlank();
+    }
+
     /** People write sentence by sentence, and the assignee has few pushes. What matters for a visit is always pushed. */
     private boolean continuesRun() {
-        return (previous.action() == TicketAction.ADD || previous.action() == TicketAction.URGE)
+        return Set.of(TicketAction.ADD, TicketAction.URGE, TicketAction.JOIN).contains(previous.action())
                 && previous.actor().equals(event.actor())
                 && !previous.at().plus(Subject.GAP).isBefore(event.at())
                 && !after().urgent()

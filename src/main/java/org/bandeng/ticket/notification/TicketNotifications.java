@@ -222,6 +222,9 @@ class TicketNotifications {
 
     /** Some events have their own words. They keep the name of their notice, by which an office has chosen the template. */
     private static String wording(String notice, TicketEvent event) {
+        if (event.cause() == ChangeReason.CARRIED_ON) {
+            return "carried-on";
+        }
         if (repeats(event)) {
             return event.ticket().allows(TicketAction.ACCEPT) ? "still-unaccepted" : "still-unresolved";
         }
@@ -270,7 +273,7 @@ class TicketNotifications {
         facts.put("staff.name", staffName);
         facts.put(
                 "note",
-                notice.equals(TicketChange.DEADLINE_CHANGED) || event.cause() == ChangeReason.UNDONE
+                notice.equals(TicketChange.DEADLINE_CHANGED) || event.cause() == ChangeReason.UNDONE || event.cause() == ChangeReason.CARRIED_ON
                         ? formatter.forResidents().statusWithDeadline(ticket, dialogs.notices())
                         : INTERNAL_NOTES.contains(event.action()) ? "" : noteFor(resident, ticket, event));
         facts.put("time", formatter.timestamp(event.at()));

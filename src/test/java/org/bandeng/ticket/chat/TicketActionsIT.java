@@ -125,12 +125,14 @@ class TicketActionsIT extends TownStories {
     }
 
     @Test
-    void onlyTheReporterLowersAnEmergency() throws Exception {
+    void onlyASoleReporterLowersAnEmergency() throws Exception {
         String number = opens("emergency", true, false).toString();
         does(neighbour, new DialogAction.Join(number, ""));
 
         assertThat(does(auntLi, new DialogAction.Prioritize(number, "今天一定要来"))).containsEntry("changed", "false");
         assertThat(does(neighbour, new DialogAction.LowerAlarm(number, "没事"))).containsEntry("changed", "false");
+        assertThat(does(auntLi, new DialogAction.LowerAlarm(number, "没事"))).containsEntry("changed", "false");
+        does(neighbour, new DialogAction.Withdraw(number, ""));
         assertThat(does(auntLi, new DialogAction.LowerAlarm(number, "没着火，是插座湿了")))
                 .containsEntry("changed", "true")
                 .containsEntry("ticket.due", "今天中午12点");

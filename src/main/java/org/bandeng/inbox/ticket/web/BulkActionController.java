@@ -1,5 +1,6 @@
 package org.bandeng.inbox.ticket.web;
 
+import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,7 @@ class BulkActionController {
     private final TicketRelations relations;
     private final PriorityService priorities;
     private final StaffRepository staff;
+    private final Clock clock;
 
     /**
      * A ticket in the preview or result.
@@ -90,7 +92,7 @@ class BulkActionController {
                         model.addAttribute("problem", numbers.isEmpty() ? "none" : "incomplete"))));
     }
 
-    private static List<Row> planMerge(List<Row> rows, Model model) {
+    private List<Row> planMerge(List<Row> rows, Model model) {
         if (rows.size() < 2) {
             model.addAttribute("problem", "merge-two");
             return List.of();
@@ -99,6 +101,7 @@ class BulkActionController {
         model.addAttribute("into", kept.number())
                 .addAttribute("unlike", rows.stream().anyMatch(row -> differ(row.ticket, kept)));
         return rows.stream()
+                .map(row -> row.ticket.comingVisit(clock.instant()).isEmpty() ? row : new Row(row.ticket, "agreed-visit"))
                 .map(row -> PersonalAlarms.mayMerge(row.ticket, kept) ? row : new Row(row.ticket, "personal-alarm"))
                 .map(row -> row.ticket.number().equals(kept.number()) ? new Row(kept, "kept") : row)
                 .toList();

@@ -1,0 +1,77 @@
+package org.bandeng.ticket.chat;
+
+import java.util.Map;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Excerpt;
+import org.bandeng.chinese.Markup;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.dialog.DialogAction;
+import org.bandeng.dialog.RatingParser;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.survey.SurveyService;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Executes the dialog actions that store what residents say of themselves: their contact, their home and their ratings. */
+@Component
+@RequiredArgsConstructor
+class ResidentActions {
+
+    private static final int MAX_NAME_LENGTH = 20;
+
+    private final PhoneContacts contacts;
+    private final ResidentRepository residents;
+    private final SurveyService surveys;
+
+    Mono<Void> saveContact(DialogAction.SaveContact contact, MessageContext context) {
+        String name = Excerpt.start(Markup.strip(contact.name()).strip(), MAX_NAME_LENGTH);
+        String phone = contact.phone().strip();
+        return contacts.contact(context.resident().id())
+                .flatMap(known -> contacts.update(
+                        context.resident().id(),
+                        name.isEmpty() ? known.name() : name,
+                        phone.isEmpty() ? known.phone() : phone));
+    }
+
+    /** Stores the home address if the place is in the directory. */
+    Mono<Void> bindHome(DialogAction.BindHome bind, MessageContext context) {
+        return Mono.justOrEmpty(TicketActionExecutor.place(bind.place(), context))
+                .flatMap(place -> residents.updateHome(
+                        context.resident().id(), place.id(), roomIn(bind.placeText(), place.fullName())));
+    }
+
+    private static String roomIn(String placeText, String placeName) {
+        return placeText.startsWith(placeName)
+                ? placeText.substring(placeName.length()).strip()
+                : "";
+    }
+
+    Mono<Map<String, String>> rate(DialogAction.Rate rate, MessageContext context) {
+        return Mono.justOrEmpty(TicketNumber.parse(rate.ticket()))
+                .flatMap(number -> surveys.rate(context.resident().id(), number, rate.score()))
+                .defaultIfEmpty(new SurveyService.RatingResult(false, false))
+                .flatMap(rated -> {
+                    Map<String, String> known =
+                            Map.of("low", String.valueOf(rated.low()), "reopened", String.valueOf(rated.reopened()));
+                    return rated.low()
+                            ? residents.handOver(context.resident().id()).thenReturn(known)
+                            : Mono.just(known);
+                });
+    }
+
+    Mono<Void> remark(DialogAction.Remark remark, MessageContext context) {
+        return remark.words().isEmpty()
+                ? Mono.empty()
+                : Mono.justOrEmpty(TicketNumber.parse(remark.ticket()))
+                        .flatMap(number -> surveys.addComment(context.resident().id(), number, wholeComment(remark, context)));
+    }
+
+    /** The interpreter may have given the script only one clause of the message. */
+    private static String wholeComment(DialogAction.Remark remark, MessageContext context) {
+        String message = context.understood().text();
+        String said = RatingParser.parse(message).isPresent() ? RatingParser.remark(message) : message;
+        return said.contains(remark.words()) ? said : remark.words();
+    }
+}

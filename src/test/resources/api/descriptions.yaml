@@ -102,6 +102,9 @@ fields:
   QueryWarning.field: The parameter's name.
   QueryWarning.detail: What is wrong and what to do, for a programmer.
   ratings: Every rating from 1 to 5 that the reporter and the followers gave, the oldest first. Their words are events of the action add.
+  ratedResolutions: The same ratings, each with the person that it counts for.
+  score: From 1 to 5.
+  resolver: The assignee when the ticket was resolved. After a reopening it may differ from the present one.
   nextCursor: Null on the last page. A page before it may be short or empty.
   number: The number that residents see.
   version: The number of events in the ticket's history.

@@ -39,7 +39,11 @@ public record TicketResource(
         Instant updatedAt,
         @Nullable Instant dueAt,
         @Nullable Instant resolveBy,
-        List<Integer> ratings) {
+        List<Integer> ratings,
+        List<Rating> ratedResolutions) {
+
+    /** A rating with the person whose resolution it is about. */
+    public record Rating(int score, @Nullable Person resolver) {}
 
     /** A staff member. */
     public record Person(long id, String name) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
@@ -91,6 +92,10 @@ public class TicketResourceMapper {
                 ticket.updatedAt(),
                 ticket.dueAt(),
                 ticket.assignment().resolveBy(),
-                ratings == null ? List.of() : ratings.scores());
+                ratings == null ? List.of() : ratings.scores(),
+                Stream.ofNullable(ratings)
+                        .flatMap(each -> each.all().stream())
+                        .map(each -> new TicketResource.Rating(each.score(), TicketResource.Person.of(each.resolver(), names)))
+                        .toList());
     }
 }

@@ -75,7 +75,8 @@ class TicketExportController {
             "marks",
             "plate",
             "bay",
-            "charger");
+            "charger",
+            "resolvers");
 
     private final TicketQueries lists;
     private final AccessService access;
@@ -125,7 +126,7 @@ class TicketExportController {
                         .map(related -> batch.stream()
                                 .map(ticket -> Stream.concat(
                                                 row(visibility.mask(ticket), names, related.ratings, locale).stream(),
-                                                details(ticket, related, directory, visibility, locale))
+                                                details(ticket, related, names, directory, visibility, locale))
                                         .toList())
                                 .toList()));
     }
@@ -158,7 +159,7 @@ class TicketExportController {
     }
 
     private Stream<Object> details(
-            Ticket ticket, Related related, PlaceDirectory directory, TicketVisibility visibility, Locale locale) {
+            Ticket ticket, Related related, Map<StaffId, String> names, PlaceDirectory directory, TicketVisibility visibility, Locale locale) {
         TicketQueries.Details details = Objects.requireNonNull(related.details.get(ticket.id()));
         String reporter = related.reporters.getOrDefault(
                 ticket.resident(),
@@ -188,7 +189,11 @@ class TicketExportController {
                         .collect(Collectors.joining("、")),
                 parking.plate(),
                 parking.bay(),
-                parking.charger());
+                parking.charger(),
+                Stream.ofNullable(related.ratings.get(ticket.id()))
+                        .flatMap(ratings -> ratings.all().stream())
+                        .map(rating -> Optional.ofNullable(rating.resolver()).map(names::get).orElse("") + " " + rating.score())
+                        .collect(Collectors.joining("、")));
     }
 
     private List<Object> row(Ticket ticket, Map<StaffId, String> names, Map<TicketId, Ratings> marks, Locale locale) {

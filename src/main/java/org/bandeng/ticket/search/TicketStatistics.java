@@ -2,9 +2,11 @@ package org.bandeng.ticket.search;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceId;
 import org.bandeng.data.Sql;
@@ -99,7 +101,43 @@ public class TicketStatistics {
                 period(from, until, visibility)
                         .with("now", clock.instant())
                         .with("places", areas.keySet())
-                        .with("areas", areas.values()));
+                        .with("areas", areas.values()))
+                .collectList()
+                .zipWith(byResolver(from, until, visibility).collectList(), TicketStatistics::withOwnRatings)
+                .flatMapIterable(groups -> groups);
+    }
+
+    /** The ratings of one person's resolutions. */
+    private record Rated(String key, long rated, long satisfied) {}
+
+    private Flux<Rated> byResolver(Instant from, Instant until, TicketVisibility visibility) {
+        return sql.query(
+                Rated.class,
+                """
+                select resolver_id::text as key, count(*) as rated, count(*) filter (where score >= %d) as satisfied
+                from survey where score is not null and resolver_id is not null and ticket_id in (select t.id %s)
+                group by resolver_id order by key""".formatted(TicketTotals.LOWEST_GOOD_RATING, PERIOD),
+                period(from, until, visibility));
+    }
+
+    /** A rating counts for whoever resolved that round, even if all their tickets have gone to others since. */
+    private static List<Group> withOwnRatings(List<Group> groups, List<Rated> ratings) {
+        Map<String, Rated> left = new LinkedHashMap<>();
+        ratings.forEach(each -> left.put(each.key, each));
+        List<Group> all = new ArrayList<>();
+        for (Group group : groups) {
+            String key = group.key;
+            if (group.dimension == Dimension.ASSIGNEE && key != null) {
+                Rated own = Objects.requireNonNullElse(left.remove(key), new Rated(key, 0, 0));
+                all.add(new Group(group.dimension, key, group.totals.withRatings(own.rated, own.satisfied)));
+            } else {
+                all.add(group);
+            }
+        }
+        left.values()
+                .forEach(own -> all.add(new Group(
+                        Dimension.ASSIGNEE, own.key, new TicketTotals(0, 0, 0, 0, 0, own.rated, own.satisfied, null, null))));
+        return all;
     }
 
     /**

@@ -24,4 +24,9 @@ public record TicketTotals(
         @Nullable Double secondsUntilResolved) {
 
     public static final int LOWEST_GOOD_RATING = 4;
+
+    TicketTotals withRatings(long all, long good) {
+        return new TicketTotals(
+                opened, open, resolved, onTime, late, all, good, secondsUntilAccepted, secondsUntilResolved);
+    }
 }

@@ -20,6 +20,7 @@ import org.bandeng.data.UnitOfWork;
 import org.bandeng.data.Write;
 import org.bandeng.poll.Tally;
 import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Resolution;
 import org.bandeng.ticket.Ticket;
@@ -49,7 +50,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     private static final Duration CORRECTION_WINDOW = Duration.ofHours(1);
 
     private static final String SELECT = """
-            select s.id, t.number as ticket, s.asked_at, s.score, s.comment
+            select s.id, t.number as ticket, s.asked_at, s.score, s.comment, s.resolver_id
             from survey s join ticket t on t.id = s.ticket_id\s""";
 
     private static final Read<TicketId, Answer> LATEST = new Read<>(TicketId.class, Answer.class, """
@@ -94,10 +95,11 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                 .flatMapMany(residents::withoutErased)
                 .collectSortedList(Comparator.comparingLong(ResidentId::value))
                 .flatMap(asked -> sql.execute(
-                        "insert into survey (ticket_id, resident_id, asked_at) select $1, unnest($2::bigint[]), $3",
+                        "insert into survey (ticket_id, resident_id, asked_at, resolver_id) select $1, unnest($2::bigint[]), $3, $4",
                         ticket.id(),
                         asked,
-                        event.at()));
+                        event.at(),
+                        ticket.assignee()));
     }
 
     /** Deletes the unanswered surveys of a reopened ticket. The next resolution creates new ones. */
@@ -164,18 +166,18 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     public Mono<Map<TicketId, Ratings>> ratingsOf(List<Ticket> rated) {
         return sql.query(
                         Score.class,
-                        "select ticket_id, resident_id, score from survey where ticket_id = any($1::bigint[]) and score is not null order by answered_at, id",
+                        "select ticket_id, resident_id, score, resolver_id from survey where ticket_id = any($1::bigint[]) and score is not null order by answered_at, id",
                         rated.stream().map(Ticket::id).toList())
                 .collect(Collectors.groupingBy(
                         Score::ticketId, Collectors.collectingAndThen(Collectors.toList(), SurveyService::ratings)));
     }
 
-    private record Score(TicketId ticketId, ResidentId residentId, int score) {}
+    private record Score(TicketId ticketId, ResidentId residentId, int score, @Nullable StaffId resolver) {}
 
     private static Ratings ratings(List<Score> scores) {
         Map<ResidentId, Integer> latest = new HashMap<>();
         scores.forEach(each -> latest.put(each.residentId, each.score));
-        return new Ratings(scores.stream().map(Score::score).toList(), Collections.min(latest.values()));
+        return new Ratings(scores.stream().map(each -> new Ratings.Rating(each.score, each.resolver)).toList(), Collections.min(latest.values()));
     }
 
     /** The surveys of the ticket's own reporter, latest first. */
@@ -296,7 +298,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                 .filter(ticket -> ticket.allows(TicketAction.ADD))
                 .flatMap(ticket -> ticketService
                         .getObject()
-                        .change(number, TicketCommand.of(TicketAction.ADD, actor(ticket, resident), words)))
+                        .change(number, TicketCommand.of(TicketAction.ADD, actor(ticket, resident), words).because(ChangeReason.RATED)))
                 .then();
     }
 

@@ -40,6 +40,7 @@ class OpenApiDocumentTest {
             QueryWarning.class,
             TicketResource.class,
             TicketResource.Person.class,
+            TicketResource.Rating.class,
             TicketResource.Reporter.class,
             ExternalNumber.class,
             EventResource.class,

@@ -160,6 +160,7 @@ class TicketController {
                         .map(TicketAction::code)
                         .orElse("")))
                 .addAttribute("rated", ratings(ticket, visibility))
+                .addAttribute("resolvers", staff.names())
                 .addAttribute("media", attachments.mediaOf(ticket.id().value()))
                 .addAttribute(
                         "same",
@@ -226,7 +227,8 @@ class TicketController {
                         survey.ticket(),
                         survey.askedAt(),
                         survey.score(),
-                        visibility.mask(ticket, Objects.requireNonNullElse(survey.comment(), ""))));
+                        visibility.mask(ticket, Objects.requireNonNullElse(survey.comment(), "")),
+                        survey.resolver()));
     }
 
     private Mono<RelatedData> relatedData(Ticket ticket, TicketVisibility visibility) {

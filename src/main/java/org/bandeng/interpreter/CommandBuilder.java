@@ -27,6 +27,7 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.policy.ProblemReader;
 import org.bandeng.nlu.danger.RescueCalls;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.jspecify.annotations.Nullable;
@@ -218,7 +219,7 @@ public final class CommandBuilder {
                         .dialogQuestion()
                         .filter(question -> question.type().equals("yes-no"))
                         .isPresent();
-        return asked
+        return asked && new ProblemReader(situation, message).saysNotFixed(words.text())
                 ? new DialogCommand.Answer(Input.Words.of(Answer.of(true).text()))
                 : new FollowUpCommand.NotFixed(ticket, words);
     }

@@ -145,7 +145,9 @@ record GuessRules(Situation situation, Message message, Readings readings) {
         if (command instanceof FollowUpCommand.NotFixed notFixed) {
             double probability = readings.probabilityOf(other -> other instanceof FollowUpCommand.NotFixed same
                     && same.ticket().equals(notFixed.ticket()));
-            return new FollowUpCommand.NotFixed(notFixed.ticket(), probability >= CommandPolicy.SURE, notFixed.words());
+            boolean sure = probability >= CommandPolicy.SURE
+                    && new ProblemReader(situation, message).saysNotFixed(notFixed.words().text());
+            return new FollowUpCommand.NotFixed(notFixed.ticket(), sure, notFixed.words());
         }
         if (command instanceof FollowUpCommand.Schedule schedule) {
             return ifProbableStep(schedule);

@@ -10,6 +10,7 @@ import org.bandeng.dialog.Subjects;
 import org.bandeng.interpreter.Clauses;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
@@ -78,6 +79,17 @@ public record ProblemReader(Situation situation, Message message) {
     /** Returns whether the words could hardly be anything but a report. */
     public boolean isSureReport(String words) {
         return probabilityAlone(words, Label::isReport) >= CommandPolicy.TO_SPLIT;
+    }
+
+    /**
+     * Returns whether the words themselves tell of a fault. After a resolution the model expects one, and finds it in 还没顾上看呢 too.
+     * So they must be an exact phrase, or state what would be a report by itself. What has not happened (没) may be the sender's own check.
+     */
+    public boolean saysNotFixed(String words) {
+        return situation.texts().isListed("not-fixed", words)
+                || (!words.contains("没")
+                        && Clauses.of(words).stream()
+                                .anyMatch(clause -> !QuestionForms.MARKS.occurIn(clause) && namesProblem(clause)));
     }
 
     /** Returns whether the words say more than a remark does, and would be a report, a complaint or a question by themselves. */

@@ -3,6 +3,7 @@ package org.bandeng.interpreter.policy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.KnownTicket;
@@ -153,8 +154,10 @@ public record TodayRules(Situation situation, Message message) {
                         && !start.script().equals(ticket.script()));
     }
 
+    /** A bare 没有 answers our question. Read after the report of a tap, it would say that there is no water. */
     private Optional<TodayList.Match> newsOf(KnownTicket ticket, Decision decision) {
-        return news(ticket.words(), wordsAbout(ticket, decision));
+        String words = wordsAbout(ticket, decision);
+        return AnswerPatterns.isRefusal(words) ? Optional.empty() : news(ticket.words(), words);
     }
 
     /** Of a message with several matters, only the part about the ticket counts. */

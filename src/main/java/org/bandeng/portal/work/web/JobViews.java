@@ -28,6 +28,7 @@ import org.bandeng.ticket.appointment.AppointmentChange;
 import org.bandeng.ticket.appointment.Proposal;
 import org.bandeng.ticket.appointment.VisitClashes;
 import org.bandeng.ticket.chat.TicketFormatter;
+import org.bandeng.ticket.notification.MergeNotifications;
 import org.bandeng.ticket.notification.TicketViewers;
 import org.bandeng.ticket.parking.CarFinder;
 import org.bandeng.ticket.routing.Routing;
@@ -44,6 +45,8 @@ class JobViews {
     private static final PhoneContacts.ContactDetails NO_CONTACT = new PhoneContacts.ContactDetails("", "");
     private static final Set<TicketAction> WITH_WORDS = EnumSet.of(
             TicketAction.ADD,
+            TicketAction.JOIN,
+            TicketAction.REOPEN,
             TicketAction.URGE,
             TicketAction.NOTE,
             TicketAction.WAIT,
@@ -120,8 +123,8 @@ class JobViews {
     /** Phones cannot play WeChat's voice format. A picture that was pushed to staff is in the transcript twice. */
     private Flux<Attachments.Attachment> mediaOf(Ticket ticket, TicketVisibility visibility) {
         return visibility.mayWorkOn(ticket)
-                ? attachments
-                        .mediaOf(ticket.id().value())
+                ? tickets.withDuplicates(ticket)
+                        .concatMap(each -> attachments.mediaOf(each.id().value()))
                         .filter(each -> !each.kind().equals("voice"))
                         .distinct(Attachments.Attachment::id)
                 : Flux.empty();
@@ -129,11 +132,18 @@ class JobViews {
 
     /** An outside party's answer is private, but an assignee without a login can read it only here. */
     private Mono<List<JobView.Remark>> remarksOf(Ticket ticket) {
-        return staff.names().flatMap(names -> tickets.history(ticket)
-                .filter(event -> !event.note().isBlank() && (isRemark(event) || isOutsideAnswer(event)))
-                .takeLast(MOST_REMARKS)
-                .map(event -> remark(event, names))
+        return staff.names().flatMap(names -> tickets.withDuplicates(ticket)
+                .concatMap(each -> tickets.history(each)
+                        .filter(event -> !event.note().isBlank() && (isRemark(event) || isOutsideAnswer(event)))
+                        .takeLast(MOST_REMARKS)
+                        .map(event -> remark(event, names))
+                        .startWith(each.equals(ticket) ? List.of() : List.of(reportOf(each))))
                 .collectList());
+    }
+
+    private JobView.Remark reportOf(Ticket duplicate) {
+        return new JobView.Remark(
+                "", formatter.relativeTime(duplicate.openedAt()), MergeNotifications.report(duplicate, dialogs.notices()));
     }
 
     private static boolean isRemark(TicketEvent event) {

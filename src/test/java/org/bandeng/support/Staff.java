@@ -1,5 +1,8 @@
 package org.bandeng.support;
 
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
 import java.time.Instant;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceRepository;
@@ -8,6 +11,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.inbox.StaffReplyService;
+import org.bandeng.notification.OutboxRelay;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
@@ -50,31 +54,55 @@ public final class Staff {
     }
 
     public Ticket does(TicketAction action, TicketNumber number, String note) {
-        return program.bean(TicketService.class)
+        Ticket changed = program.bean(TicketService.class)
                 .change(
                         number,
                         TicketCommand.of(action, Actor.staff(member.id()), note)
                                 .withAssignee(action == TicketAction.ACCEPT ? member.id() : null))
                 .block();
+        if (action == TicketAction.RESOLVE) {
+            awaitResult(number);
+        }
+        return changed;
     }
 
     /** Resolves the ticket as fixed. Returns false if the action is not allowed or a photo is missing. */
     public boolean resolves(TicketNumber number, String result) {
-        return program.bean(TicketService.class)
+        boolean resolved = program.bean(TicketService.class)
                 .change(number, TicketCommand.fixed(Actor.staff(member.id()), result))
                 .hasElement()
                 .onErrorReturn(PhotoMissingException.class, false)
                 .onErrorReturn(IllegalTicketActionException.class, false)
                 .block();
+        awaitResult(number);
+        return resolved;
     }
 
     /** Resolves the ticket with an explanation. Returns false if the action is not allowed. */
     public boolean explains(TicketNumber number, String why) {
-        return program.bean(TicketService.class)
+        boolean explained = program.bean(TicketService.class)
                 .change(number, TicketCommand.explained(Actor.staff(member.id()), why))
                 .hasElement()
                 .onErrorReturn(IllegalTicketActionException.class, false)
                 .block();
+        awaitResult(number);
+        return explained;
+    }
+
+    /** Waits until the relay has tried to send the result, because nobody can answer a survey sooner. */
+    private void awaitResult(TicketNumber number) {
+        String untried = """
+                select 1 from delivery d join message m on m.id = d.message_id join ticket t on t.id = m.ticket_id
+                where t.number = %s and starts_with(m.choices, 'rate:') and d.status in ('pending', 'sending') and not exists (
+                    select 1 from delivery where resident_id = d.resident_id and status in ('pending', 'sending') and problem is not null)
+                """.formatted(number);
+        if (program.bean(OutboxRelay.class).isRunning()) {
+            await("the result")
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(20))
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> program.rows(untried).isEmpty());
+        }
     }
 
     /** Finishes a task. Returns false if that is not allowed. */

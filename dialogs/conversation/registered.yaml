@@ -13,7 +13,12 @@ steps:
         then:
           - say: 登记好了，编号 {ticket.number}（{about}）。这事不能等，已经通知人了，{ticket.office}最晚{ticket.due}接单。
         otherwise:
-          - say: 登记好了，编号 {ticket.number}（{about}）。这事不能等，{ticket.office}最晚应在{ticket.due}接单。他们电脑上看得到，只是手机提醒没发成。
+          - say: 登记好了，编号 {ticket.number}（{about}）。这事不能等，{ticket.office}最晚应在{ticket.due}接单。
+          - when: office.night_phone != ""
+            then:
+              - say: 着急的话，请直接打电话 {office.night_phone}。
+            otherwise:
+              - say: 着急的话，请直接去找他们，报这个编号就行。
     otherwise:
       - say: 登记好了，编号 {ticket.number}（{about}）。{ticket.office}最晚{ticket.due}接单。
       - say: 有进展我告诉您。

@@ -58,6 +58,7 @@ class ResidentTicketController {
     private final SignedLinkService links;
     private final ResidentLoginService login;
     private final TicketViews sheets;
+    private final ReplyViews replies;
     private final TicketRepository tickets;
     private final TicketService ticketService;
     private final SurveyService surveys;
@@ -121,6 +122,7 @@ class ResidentTicketController {
                 .flatMap(sheets::of)
                 .map(sheet -> {
                     model.addAttribute("sheet", sheet);
+                    model.addAttribute("replies", replies.of(sheet.ticket()));
                     model.addAttribute("repairable", WebRepairs.isRepairable(sheet.ticket()));
 
                     model.addAttribute("token", token);

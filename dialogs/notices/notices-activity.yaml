@@ -83,6 +83,19 @@ duty-left: 好的，您退出轮值了。谢谢您这段时间的照看。
 announcement: |-
   社区通知（{time} 发布）：
   {text}
+# {summary}：眼下停水、停电这类通知，没有就不发这一行。
+announcement-list: |-
+  {summary}
+  最近的通知：
+  {list}
+announcement-line: 【{time}】{text}
+announcement-none: 最近没有新通知。回复“活动”“议题”，看看大家在做什么。
+announcement-none-without-home: 最近没有发给全社区的通知。告诉我您住哪栋楼，楼里的通知也能看到。
+announcement-stopped: 好的，社区通知和活动、投票的邀请不再发给您。您自己报的事有了进展，还有停水停电、施工和紧急情况，照样会发。想再收，回复“恢复通知”。
+announcement-resumed: 好的，社区通知和邀请照常发给您。回复“通知”，可以看最近的。
+announcement-list-words: 公告/最近有什么通知
+announcement-stop-words: 退订/关闭通知/别再给我发通知了
+announcement-resume-words: 恢复通知
 
 # 居民接着通知或者活动说话。通知里写了的，用 notice-quoted 答；别的转给发通知的人（notice-remark）。
 activity-facts: |-

@@ -103,6 +103,13 @@ public class Announcements {
         return sql.queryFirst(Announcement.class, "select * from announcement where id = $1", id);
     }
 
+    /** Returns the announcements that still hold for the whole community or for one of these places, the latest first. */
+    public Flux<Announcement> currentAt(List<String> places, int limit) {
+        return sql.query(Announcement.class, """
+                select * from announcement where not stopped and expires_at > $1
+                  and (venue = '' or string_to_array(venue, '、') && $2::text[]) order by id desc limit $3""", clock.instant(), places, limit);
+    }
+
     /** Drops the messages that have not gone out. Staff with a limited scope can stop only their own announcements. */
     public Mono<Void> stop(long id, StaffId staff, Scope scope) {
         return sql.queryFirst(

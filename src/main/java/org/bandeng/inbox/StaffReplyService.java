@@ -1,9 +1,11 @@
 package org.bandeng.inbox;
 
+import java.time.Clock;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Markup;
 import org.bandeng.community.ChangeFeed;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
@@ -11,9 +13,14 @@ import org.bandeng.community.StaffId;
 import org.bandeng.conversation.history.Attachments;
 import org.bandeng.data.ValidationException;
 import org.bandeng.media.MediaService;
+import org.bandeng.notification.NotificationService;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
 import org.bandeng.publishing.PublishedDialogs;
+import org.bandeng.ticket.TicketId;
+import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.chat.TicketFormatter;
+import org.bandeng.ticket.chat.TicketLinks;
 import org.bandeng.ticket.staff.ComplaintMarks;
 import org.bandeng.ticket.staff.MentionException;
 import org.bandeng.ticket.staff.Mentions;
@@ -32,6 +39,12 @@ public class StaffReplyService {
 
     private final ResidentRepository residents;
     private final Outbox outbox;
+    private final NotificationService notifications;
+    private final TicketRepository tickets;
+    private final TicketFormatter formatter;
+    private final TicketLinks links;
+    private final PlaceRepository places;
+    private final Clock clock;
     private final ComplaintMarks complaints;
     private final MediaService media;
     private final Attachments attachments;
@@ -58,16 +71,40 @@ public class StaffReplyService {
         }
         Map<String, String> facts =
                 Map.of("staff.name", name, "text", Markup.strip(text).strip());
-        OutgoingMessage.Options options =
-                new OutgoingMessage.Options("reply", facts, Map.of(), null, ticketId, null, null, important, false);
         String said = dialogs.notices().render("reply", facts);
         return runAndRefresh(
                 resident,
                 residents
                         .handOver(resident)
                         .then(complaints.clearAfterReply(resident, ticketId))
-                        .then(outbox.put(OutgoingMessage.fromStaff(resident, staff, said, options)))
-                        .then());
+                        .then(withTicket(facts, resident, ticketId))
+                        .map(all -> new OutgoingMessage.Options(
+                                "reply", all, Map.of(), null, ticketId, null, null, important, false))
+                        .flatMap(options -> outbox.put(OutgoingMessage.fromStaff(resident, staff, said, options))));
+    }
+
+    /** Adds what a template needs, so that the reply also reaches a resident who has not written for 48 hours. */
+    private Mono<Map<String, String>> withTicket(Map<String, String> own, ResidentId resident, @Nullable Long ticketId) {
+        return Mono.justOrEmpty(ticketId)
+                .flatMap(id -> tickets.find(new TicketId(id)))
+                .zipWhen(ticket -> places.directory(), (ticket, directory) -> {
+                    Map<String, String> facts =
+                            formatter.forResidents().notificationVariables(ticket.asSeenBy(resident, directory));
+                    facts.putAll(own);
+                    facts.put("note", own.getOrDefault("text", ""));
+                    facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
+                    facts.put("time", formatter.timestamp(clock.instant()));
+                    if (ticket.resident().equals(resident)) {
+                        links.pageOf(ticket).ifPresent(page -> facts.put("page", page));
+                    }
+                    return facts;
+                })
+                .defaultIfEmpty(own);
+    }
+
+    /** Returns whether a reply about a ticket has an open route, which may be a template. */
+    public Mono<Boolean> canReplyNow(ResidentId resident) {
+        return notifications.canSendNow(resident, "reply");
     }
 
     /**

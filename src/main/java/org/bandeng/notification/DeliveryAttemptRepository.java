@@ -117,6 +117,14 @@ public class DeliveryAttemptRepository {
 
     private record Reported(long messageId, String templateId) {}
 
+    /** Returns the problem of the latest attempt through 企业微信, if it was made since a time and concerns everybody. */
+    public Mono<String> lastRefusalOfWeCom(Instant since) {
+        return sql.queryFirst(String.class, """
+                select problem from (
+                    select * from delivery_attempt where channel = 'wecom' and outcome is not null order by id desc limit 1) latest
+                where outcome = 'unavailable' and started_at > $1""", since);
+    }
+
     /** An attempt through 企业微信. The problem is empty if there was none. */
     public record AppMessage(StaffId staff, Instant startedAt, String problem) {}
 

@@ -3,6 +3,7 @@ package org.bandeng.notification;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
@@ -43,7 +44,9 @@ class DeliveryQueue {
                 from due where d.message_id = due.message_id returning d.*)
             select c.message_id, c.resident_id, r.open_id, m.notice, m.facts::text as facts, m.content, m.choices, m.media_id,
                 m.ai_made, c.important, coalesce(c.template_id, '') as template_id, c.attempts, c.reserve, c.urgent,
-                c.unasked, c.problem is not null as waited
+                c.unasked, c.problem is not null as waited,
+                   c.problem is not null or coalesce(c.expires_at < $1, false) or m.created_at < $4
+                       or m.ticket_id is not null and m.created_at < $1 - interval '5 seconds' as late
             from claimed c join resident r on r.id = c.resident_id join message m on m.id = c.message_id
             order by c.message_id""";
 
@@ -53,7 +56,7 @@ class DeliveryQueue {
     private static final String CLAIM_ORDINARY = CLAIM.formatted("""
             not d.urgent and not exists (
                 select 1 from delivery earlier where earlier.resident_id = d.resident_id
-                    and earlier.message_id < d.message_id and earlier.status in ('pending', 'sending')
+                    and (earlier.unasked, earlier.message_id) < (d.unasked, d.message_id) and earlier.status in ('pending', 'sending')
                     and not (d.channel is null and earlier.status = 'pending' and earlier.attempts > 0 and coalesce((
                         select outcome = 'unavailable' from delivery_attempt
                         where message_id = earlier.message_id order by id desc limit 1), false)))
@@ -104,7 +107,8 @@ class DeliveryQueue {
     private Flux<PendingMessage> claim(String statement, int limit) {
         return Flux.defer(() -> {
                     Instant now = clock.instant();
-                    return sql.query(Row.class, statement, now, limit, now.plus(LEASE));
+                    Instant today = LocalDate.now(clock).atStartOfDay(clock.getZone()).toInstant();
+                    return sql.query(Row.class, statement, now, limit, now.plus(LEASE), today);
                 })
                 .map(row -> row.toMessage(json));
     }
@@ -186,7 +190,8 @@ class DeliveryQueue {
             int reserve,
             boolean urgent,
             boolean unasked,
-            boolean waited) {
+            boolean waited,
+ boolean late) {
 
         PendingMessage toMessage(JsonMapper json) {
             Priority ordinary = reserve > 0 ? Priority.LOW : Priority.NORMAL;
@@ -205,7 +210,8 @@ class DeliveryQueue {
                     attempts,
                     urgent ? Priority.URGENT : ordinary,
                     unasked,
-                    waited);
+ waited,
+ late);
         }
     }
 }

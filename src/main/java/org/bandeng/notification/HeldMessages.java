@@ -2,10 +2,7 @@ package org.bandeng.notification;
 
 import java.time.Clock;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ChangeFeed;
@@ -13,7 +10,6 @@ import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
-import org.bandeng.dialog.Rewordings;
 import org.bandeng.notification.staff.MaskedNumbers;
 import org.bandeng.notification.staff.StaffMessages;
 import org.jspecify.annotations.Nullable;
@@ -31,13 +27,15 @@ public class HeldMessages {
 
     /** A message that the relay has claimed but found no route for yet is about to be held. */
     private static final String WAITING = """
-            (d.status = 'held' or d.status in ('pending', 'sending') and d.channel is null and d.due_at <= :now)""";
+            (d.status in ('pending', 'sending') and d.channel is null and d.due_at <= :now or %s)""".formatted(Outbox.HELD);
 
     /** More do not fit into several replies, and are read when their turn comes. */
     private static final int MOST = 30;
 
     private final Sql sql;
     private final NumberedMenus numberedMenus;
+    private final LateMessages lateMessages;
+    private final Promises promises;
     private final MaskedNumbers maskedNumbers;
     private final StaffMessages staffMessages;
     private final ObjectProvider<PictureLinks> pictureLinks;
@@ -46,11 +44,16 @@ public class HeldMessages {
     private final JsonMapper json;
     private final Clock clock;
 
-    /** Returns the messages that wait for a resident: urgent ones first, invitations last, and otherwise in order. */
+    /** Returns the messages that wait for a resident and are still true: urgent ones first, invitations last, and otherwise in order. */
     public Flux<HeldMessage> findWaiting(ResidentId resident) {
-        return find(
-                "d.resident_id = :resident and (d.expires_at is null or d.expires_at > :now) and " + WAITING,
-                new SqlParameters().with("resident", resident).with("now", clock.instant()));
+        String waiting = "d.resident_id = :resident and " + WAITING;
+        return lateMessages
+                .checkAll(waiting, waitingNow(resident))
+                .thenMany(Flux.defer(() -> find(waiting, waitingNow(resident))));
+    }
+
+    private SqlParameters waitingNow(ResidentId resident) {
+        return new SqlParameters().with("resident", resident).with("now", clock.instant());
     }
 
     /** Returns the messages that went with the reply to an inbound message, for WeChat's repeat of that call. */
@@ -70,7 +73,7 @@ public class HeldMessages {
                 .concatMap(row -> textOf(row)
                         .map(text -> new HeldMessage(
                                 row.id,
-                                dated(row, text),
+                                lateMessages.withTime(text, row.createdAt, row.aiMade),
                                 row.choices != null || row.hasQuestion,
                                 row.unasked,
                                 row.urgent)));
@@ -87,27 +90,7 @@ public class HeldMessages {
                 .complete(row.toMessage(json))
                 .flatMap(staffMessages::withLink)
                 .flatMap(message -> message.choices().isEmpty() ? Mono.just(message) : numberedMenus.toText(message))
-                .map(message -> row.author.equals("system") ? withKeepablePromises(message) : message.text());
-    }
-
-    /** Only notices need this. The composer has worded the bot's replies, and what staff write stays. */
-    private String withKeepablePromises(PendingMessage notice) {
-        return Rewordings.ofPromises(texts.notices())
-                .applyTo(notice.text(), notice.facts().values());
-    }
-
-    /** Words such as 今天 and deadlines are true for the time of writing, which may be days ago. */
-    private String dated(Row row, String text) {
-        LocalDateTime written = LocalDateTime.ofInstant(row.createdAt, clock.getZone());
-        return texts.notices()
-                .render(
-                        row.aiMade ? "held-ai-made" : "held",
-                        Map.of(
-                                "time",
-                                DateTimeFormatter.ofPattern("MM-dd HH:mm", Locale.ROOT)
-                                        .format(written),
-                                "text",
-                                text));
+                .map(message -> row.author.equals("system") ? promises.textInReply(message) : message.text());
     }
 
     private Mono<Void> failPicture(long id) {
@@ -187,7 +170,8 @@ public class HeldMessages {
                     1,
                     Priority.NORMAL,
                     unasked,
-                    true);
+ true,
+ true);
         }
     }
 }

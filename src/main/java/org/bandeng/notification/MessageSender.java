@@ -38,6 +38,8 @@ class MessageSender {
     private final MessageQuota messageQuota;
     private final HomeVisitTasks homeVisitTasks;
     private final NumberedMenus numberedMenus;
+    private final LateMessages lateMessages;
+    private final Promises promises;
     private final StaffMessages staffMessages;
     private final AccountChannels account;
     private final Delivery delivery;
@@ -47,7 +49,7 @@ class MessageSender {
 
     /** Never fails. If the database is lost, the lease ends and the message is recovered. */
     Mono<Void> send(PendingMessage message) {
-        return Mono.defer(() -> staffMessages.withLink(message).timeout(STORE_TIMEOUT))
+        return Mono.defer(() -> lateMessages.check(message).map(promises::withLimit).flatMap(staffMessages::withLink).timeout(STORE_TIMEOUT))
                 .flatMap(this::tryAllRoutes)
                 .flatMap(result ->
                         needsUrgentCall(message, result) ? sendUrgentCall(message, result) : Mono.just(result))
@@ -134,14 +136,27 @@ class MessageSender {
                     : tryRoutes(message, open.withoutFirst(held));
         }
         if (outcome instanceof Outcome.Failed) {
-            return tryRoutes(message, open.withoutFirst(open.otherwise().refine(Status.FAILED, problem)));
+            // A template that does not fit is no reason to give up what staff have written.
+            boolean waits = message.isStaffReply() && isTemplate(open.routes().get(0));
+            return tryRoutes(message, open.withoutFirst(open.otherwise().refine(waits ? Status.HELD : Status.FAILED, problem)));
         }
         if (outcome instanceof Outcome.MenuRefused) {
             return tryAsText(message, open);
         }
         return outcome instanceof Outcome.Sent
-                ? Mono.just(SendResult.of(Status.SENT, ""))
+                ? Mono.just(afterSuccess(message, open.routes().get(0)))
                 : afterUncertain(message, open, outcome);
+    }
+
+    /** A template has no room for a reply's words. They follow if they are important, or if no link leads to them. */
+    private static SendResult afterSuccess(PendingMessage message, DeliveryRoute route) {
+        return message.isStaffReply() && isTemplate(route) && (message.important() || !message.facts().containsKey("page"))
+                ? SendResult.of(Status.HELD, "a template message has announced it, and its words wait for the next contact")
+                : SendResult.of(Status.SENT, "");
+    }
+
+    private static boolean isTemplate(DeliveryRoute route) {
+        return !route.templateId().isEmpty();
     }
 
     private Mono<SendResult> afterUncertain(PendingMessage message, OpenRoutes open, Outcome outcome) {

@@ -23,6 +23,7 @@ class NotificationDataStore implements PersonalDataStore {
                 "delete from delivery_attempt where message_id in (select id from message where resident_id = $1)",
                 "delete from delivery where resident_id = $1",
                 "delete from service_window where resident_id = $1",
+                "delete from opt_out where resident_id = $1",
                 "delete from template_consent where resident_id = $1");
     }
 

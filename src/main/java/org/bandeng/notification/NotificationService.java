@@ -128,7 +128,7 @@ public class NotificationService {
         return sql.execute("""
                 with unsent as (delete from broadcast where notification #> '{notice,question}' @> $1::jsonb),
                 held as (delete from delivery d using message m
-                    where d.status = 'held' and m.id = d.message_id and m.question @> $1::jsonb returning m.id)
+                    where d.status in ('pending', 'held') and m.id = d.message_id and m.question @> $1::jsonb returning m.id)
                 update message set kind = 'sealed', question = null, question_until = null where id in (select id from held)""", json.writeValueAsString(Map.of("command", command, "subject", subject)));
     }
     /** Erases all notifications whose name has that prefix and whose {@code number} is one of these. */

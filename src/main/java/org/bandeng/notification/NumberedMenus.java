@@ -75,12 +75,12 @@ public class NumberedMenus {
                             select m.choices, d.numbered and m.question is null as numbered, coalesce(d.sent_at, m.created_at) as at
                             from message m left join delivery d on d.message_id = m.id
                             where m.resident_id = $1 and (m.choices is not null or m.question ->> 'type' <> 'NONE')
-                                and coalesce(d.status, 'sent') in ('sending', 'sent', 'unconfirmed')
+                                and (d.status is null or %s)
                             order by at desc, m.id desc limit 1)
                         select choices from last where numbered and not ($3 and starts_with(choices, 'rate:'))
                             and not (($3 or starts_with(choices, 'rate:')) and exists (
                             select 1 from message said where said.resident_id = $1 and said.id <> $2 and said.created_at > last.at
-                                and said.author <> 'system' and said.kind not in ('report', 'event')))""", resident, messageId, asked)
+                                and said.author <> 'system' and said.kind not in ('report', 'event')))""".formatted(Outbox.ARRIVED), resident, messageId, asked)
                 .flatMap(stored -> Mono.justOrEmpty(choiceAt(typed, stored)));
     }
 

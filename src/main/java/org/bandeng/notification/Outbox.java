@@ -36,6 +36,13 @@ public class Outbox {
     public static final String HELD =
             "(status = 'held' or status = 'pending' and channel is not null and template_id is null)";
 
+    /** The SQL condition for a delivery {@code d} that its recipient may have read. WeChat shows a message before it answers us. */
+    public static final String ARRIVED =
+            "(d.status in ('sent', 'unconfirmed') or d.status = 'sending' and d.channel is not null)";
+
+    /** The problem of a message that was dropped, because it was no longer true. */
+    public static final String OUTDATED = "it was outdated before it could be sent";
+
     /**
      * Inserts the bot's replies to running webhook calls. Format it with a source of rows that have {@code resident}, {@code
      * message} (the one answered), {@code reply}, {@code kind}, {@code choices} and {@code at}. Such a reply gets a
@@ -144,7 +151,8 @@ public class Outbox {
         String kind = notification.choices().isEmpty() ? "text" : "menu";
         return sql.update(
                         """
-                        with known as (select id from resident where id = any(:residents) and %s for key share),
+                        with known as (select id from resident where id = any(:residents) and %s
+                    and not (:unasked and exists (select 1 from opt_out where resident_id = resident.id)) for key share),
                         written as (
                             insert into message (resident_id, direction, author, kind, content, choices, notice, facts, created_at,
                             question, question_until)
@@ -217,11 +225,19 @@ public class Outbox {
     }
 
     /**
-     * Releases a resident's held messages after a route has opened. Drops those that are out of date. If the account may only
-     * reply, they stay held for the reply to carry them.
+     * Releases a resident's held messages after a route has opened. Drops those that are out of date. If nothing can be
+     * pushed, they stay held for the reply to carry them.
      */
     public Mono<Void> releaseHeld(ResidentId resident) {
-        boolean pushes = !account.onlyReplies();
+        return release(resident, !account.carriesInReplies());
+    }
+
+    /** Releases what a reply has not carried, so that it is pushed once WeChat accepts messages again. */
+    public Mono<Void> releaseUncarried(ResidentId resident) {
+        return account.onlyReplies() ? Mono.empty() : release(resident, true);
+    }
+
+    private Mono<Void> release(ResidentId resident, boolean pushes) {
         return sql.write(RELEASE, new Release(resident, pushes, clock.instant()))
                 .then(pushes ? wakeRelay(Priority.URGENT) : Mono.empty());
     }
@@ -270,10 +286,13 @@ public class Outbox {
                         where message_id = $2 and status in ('sent', 'unconfirmed')""", problem, messageId);
     }
 
-    /** Counts the messages that have not arrived, by status. An invitation that waits for a contact is no fault. */
+    /** Counts the messages that have not arrived, by status. An invitation that waits for a contact is no fault, nor is an outdated notice. */
     public Flux<StatusCount> countUnsent() {
         return sql.query(
                 StatusCount.class,
-                "select status, count(*) from delivery where status <> 'sent' and not (unasked and status = 'held') group by status");
+                """
+                select status, count(*) from delivery
+                where status <> 'sent' and not (unasked and status = 'held') and problem is distinct from $1 group by status""",
+                OUTDATED);
     }
 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param attempt the attempt number, starting at 1
  * @param unasked whether it is an invitation or general news, which must not use a template message
  * @param waited whether an earlier try found no way to send it
+ * @param late whether it has waited, so that it may no longer be true
  */
 public record PendingMessage(
         long messageId,
@@ -36,10 +37,18 @@ public record PendingMessage(
         int attempt,
         Priority priority,
         boolean unasked,
-        boolean waited) {
+        boolean waited,
+        boolean late) {
+
+    /** The name of a reply that staff have written. */
+    public static final String STAFF_REPLY = "reply";
 
     public boolean urgent() {
         return priority == Priority.URGENT;
+    }
+
+    boolean isStaffReply() {
+        return notice.equals(STAFF_REPLY);
     }
 
     public PendingMessage withFact(String name, String value) {
@@ -74,8 +83,9 @@ public record PendingMessage(
                 "",
                 1,
                 Priority.URGENT,
-                false,
-                false);
+ false,
+ false,
+ false);
     }
 
     /** Reads the tappable answers as the database has them. */

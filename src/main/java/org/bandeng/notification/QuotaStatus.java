@@ -114,7 +114,7 @@ public record QuotaStatus(
             return "the account may only reply, so it goes with the reply to the next message";
         }
         if (serviceLeft > 0) {
-            return "the last customer-service message is kept for urgent notices, and no template fits";
+            return "the last customer-service messages are kept for urgent notices and results, and no template fits";
         }
         return serviceUntil == null
                 ? "no customer-service window is open, and no template fits"

@@ -15,6 +15,7 @@ class RouteSelector {
 
     private final MessageQuota messageQuota;
     private final NoticeTemplates templates;
+    private final QuotaReserve reserves;
     private final List<BusyResidents> busyResidents;
 
     /**
@@ -40,13 +41,14 @@ class RouteSelector {
                 .flatMap(busy -> busy
                         ? Mono.just(new OpenRoutes(
                                 List.of(), held("it waits until the resident's own matter is dealt with")))
-                        : messageQuota.statusOf(message.resident()).map(quota -> open(message, quota)));
+                        : messageQuota.statusOf(message.resident()).flatMap(quota -> reserves.of(message, quota).map(reserve -> open(message, quota, reserve))));
     }
 
     /** Returns whether the notice of an urgent message has no template message that could carry it. */
     boolean lacksTemplate(PendingMessage message) {
         return message.media() == null
-                && templates.routesFor(message.notice()).stream().noneMatch(RouteSelector::isTemplate);
+                && (!fitsTemplates(message)
+ || templates.routesFor(message.notice()).stream().noneMatch(RouteSelector::isTemplate));
     }
 
     private Mono<Boolean> wouldInterrupt(PendingMessage message) {
@@ -57,9 +59,9 @@ class RouteSelector {
                 : Mono.just(false);
     }
 
-    private OpenRoutes open(PendingMessage message, QuotaStatus quota) {
+    private OpenRoutes open(PendingMessage message, QuotaStatus quota, int reserve) {
         List<DeliveryRoute> declared = templates.routesFor(message.notice()).stream()
-                .filter(route -> message.media() == null && !(message.unasked() && isTemplate(route)))
+                .filter(route -> fitsTemplates(message) && !(message.unasked() && isTemplate(route)))
                 .toList();
         // The resident may have lifted a refusal, and a refused call disturbs nobody.
         QuotaStatus usable = message.urgent() ? quota.withoutRefusals() : quota;
@@ -67,8 +69,14 @@ class RouteSelector {
         return new OpenRoutes(
                 usable.open(
                         declared,
-                        onlyTemplates ? Integer.MAX_VALUE : message.priority().reserve()),
+                        onlyTemplates ? Integer.MAX_VALUE : reserve),
                 held(message.unasked() ? "it waits for the resident's next contact" : quota.whyClosed()));
+    }
+
+    /** A template names a ticket, so it cannot stand for a reply that is about none. */
+    private static boolean fitsTemplates(PendingMessage message) {
+        return message.media() == null
+                && (!message.isStaffReply() || message.facts().containsKey("ticket.number"));
     }
 
     private static boolean isTemplate(DeliveryRoute route) {

@@ -18,9 +18,9 @@ import reactor.core.publisher.Mono;
 public class TicketDeliveries {
 
     private static final Write<Outdated> CANCEL = Write.change(Outdated.class, """
-            update delivery d set status = 'failed', problem = 'it was outdated before it could be sent'
+            update delivery d set status = 'failed', problem = '%s'
             from given join message m on m.ticket_id = ticket and m.notice = any(notices)
-            where d.message_id = m.id and d.status = any(statuses)""");
+            where d.message_id = m.id and d.status = any(statuses)""".formatted(Outbox.OUTDATED));
 
     private final Sql sql;
 

@@ -7,9 +7,9 @@ import org.bandeng.account.web.PublicAddress;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.notification.Notice;
+import org.bandeng.notification.OptOuts;
 import org.bandeng.wechat.rights.SubscriptionPrompts;
 import org.springframework.stereotype.Component;
-import reactor.core.publisher.Mono;
 
 /** Leads residents to the page on which they agree to subscription notices. */
 @Component
@@ -21,6 +21,7 @@ public class SubscriptionOffer implements ChatFeature {
 
     private final SubscriptionPrompts prompts;
     private final PublicAddress address;
+    private final OptOuts optOuts;
 
     /** Returns whether there is anything to agree to. */
     public boolean isAvailable() {
@@ -31,7 +32,7 @@ public class SubscriptionOffer implements ChatFeature {
     public List<ChatCommand> commands() {
         // Only the words of the notice "subscribe-words" run it.
         return List.of(
-                ChatCommand.exact("subscribe", text -> Optional.empty(), (arguments, context) -> Mono.just(reply())));
+                ChatCommand.exact("subscribe", text -> Optional.empty(), (arguments, context) -> optOuts.remove(context.sender()).thenReturn(reply())));
     }
 
     private Notice reply() {

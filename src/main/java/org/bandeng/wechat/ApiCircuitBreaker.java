@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.data.DueJob;
@@ -56,6 +58,9 @@ public class ApiCircuitBreaker {
     /** The APIs that had no block at the last look. It spares a report for today a round trip before its reply. */
     private final Set<List<String>> open = ConcurrentHashMap.newKeySet();
 
+    /** It outlasts a block, because only a message that goes through shows that the cause is over. */
+    private final AtomicBoolean refusingMessages = new AtomicBoolean();
+
     /**
      * Makes a call unless the API is blocked.
      *
@@ -69,10 +74,12 @@ public class ApiCircuitBreaker {
                     if (closed.isEmpty()) {
                         return call;
                     }
+                    refusingMessages.compareAndSet(false, path.equals(WeChatApi.CUSTOM_SEND));
                     return urgent
                             ? call.delayUntil(answer -> unblock(path, part))
                             : Mono.error(new BlockedException(path, closed));
                 })
+                .doOnNext(answer -> refusingMessages.compareAndSet(true, !path.equals(WeChatApi.CUSTOM_SEND)))
                 .onErrorResume(problem -> Mono.justOrEmpty(weChatError(problem))
                         .flatMap(answer -> handleError(path, part, answer))
                         .then(Mono.error(problem)));
@@ -82,6 +89,21 @@ public class ApiCircuitBreaker {
     Mono<Boolean> isBlocked(String path, String part) {
         List<String> keys = List.of(blockKey("all"), blockKey(path), blockKey(path + part));
         return Mono.defer(() -> open.contains(keys) ? Mono.just(false) : lookUp(keys));
+    }
+
+    /** Returns whether the last customer-service message met a block. It answers from memory. */
+    public boolean isRefusingMessages() {
+        return refusingMessages.get();
+    }
+
+    /** Returns the error for which customer-service messages are blocked, or were when the last one was tried. */
+    public Mono<String> lastRefusal() {
+        return isBlocked(WeChatApi.CUSTOM_SEND, "")
+                .filter(blocked -> blocked || refusingMessages.get())
+                .flatMap(blocked ->
+                        redis.<String, String>opsForHash().multiGet(redisKey("problems"), List.of("all", WeChatApi.CUSTOM_SEND)))
+                // Each begins with its time.
+                .flatMap(lines -> Mono.justOrEmpty(lines.stream().filter(Objects::nonNull).max(Comparator.naturalOrder())));
     }
 
     /** Learns of the blocks that other instances have set. */
@@ -160,6 +182,7 @@ public class ApiCircuitBreaker {
 
     private Mono<Void> block(String what, WeChatException problem, Duration how) {
         log.error("WeChat is closed for {} for {}", what, how, problem);
+        refusingMessages.compareAndSet(false, !problem.lacksRight() && (what.equals("all") || what.equals(WeChatApi.CUSTOM_SEND)));
         return redis.opsForValue()
                 .set(blockKey(what), String.valueOf(problem.getMessage()), how)
                 .doOnNext(stored -> open.clear())
@@ -206,6 +229,7 @@ public class ApiCircuitBreaker {
         return redis.keys(blockKey("*"))
                 .concatWith(Mono.just(redisKey("problems")))
                 .concatMap(redis::delete)
+                .doOnComplete(() -> refusingMessages.set(false))
                 .then();
     }
 

@@ -15,6 +15,8 @@ final class StandInNotices {
     private static final Map<String, String> STAND_INS = Map.of(
             "relocated", "progress",
             "merged", "progress",
+            "present-state", "progress",
+            "reply", "staff-message",
             "outage-reminder", "outage-announced",
             "outage-continues", "outage-announced",
             "outage-excluded", "outage-announced",

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.MissingNode;
 @RequiredArgsConstructor
 public class WeChatApi {
 
-    private static final String CUSTOM_SEND = "/cgi-bin/message/custom/send";
+    static final String CUSTOM_SEND = "/cgi-bin/message/custom/send";
     private static final String TEMPLATE_SEND = "/cgi-bin/message/template/send";
     private static final String SUBSCRIBE_SEND = "/cgi-bin/message/subscribe/bizsend";
 

@@ -104,9 +104,9 @@ class DeliveryIT {
     @ParameterizedTest
     @CsvSource({"45015, response out of time limit", "45047, out of response count limit"})
     void aMessageWithoutARouteIsHeldUntilTheResidentWrites(int errcode, String errmsg) {
-        TicketNumber number = reports();
+        reports();
         weChat.answersSending(errcode, errmsg);
-        wangFang.writes(number, "明天上午来修");
+        writesWithoutTicket("明天上午来修");
         awaitDelivery("held", String.valueOf(errcode));
 
         weChat.works();
@@ -204,6 +204,14 @@ class DeliveryIT {
         await("nobody has to go there").until(() -> homeVisitTasks() == 0);
     }
 
+    /** No template fits a reply that is about no ticket. */
+    private void writesWithoutTicket(String text) {
+        long id = (long) program.value("select id from resident where open_id = '%s'".formatted(auntLi.openId()));
+        program.bean(StaffReplyService.class)
+                .sendText(new ResidentId(id), wangFang.id(), "王芳", text, null, false)
+                .block();
+    }
+
     private long homeVisitTasks() {
         return (Long) program.value(
                 "select count(*) from home_visit_task d join resident r on r.id = d.resident_id where d.done_at is null and r.open_id = '%s'"
@@ -218,7 +226,7 @@ class DeliveryIT {
         awaitDelivery("sent", null);
         int tried = weChat.pushesTo(auntLi.openId()).size();
 
-        wangFang.writes(number, "师傅在路上");
+        writesWithoutTicket("师傅在路上");
         awaitDelivery("pending", "45009");
         assertThat(weChat.pushesTo(auntLi.openId())).as("not even tried").hasSize(tried);
 

@@ -87,10 +87,12 @@ class DeliveryPromiseIT {
             MessageSender sender = new MessageSender(
                     queue,
                     new DeliveryAttemptRepository(sql, outbox, queue, messageQuota, transaction, clock),
-                    new RouteSelector(messageQuota, Story::routes, List.of()),
+                    new RouteSelector(messageQuota, Story::routes, program.bean(QuotaReserve.class), List.of()),
                     messageQuota,
                     new HomeVisitTasks(sql, clock),
                     program.bean(NumberedMenus.class),
+                    program.bean(LateMessages.class),
+                    program.bean(Promises.class),
                     program.bean(StaffMessages.class),
                     program.bean(AccountChannels.class),
                     platform,

@@ -118,6 +118,7 @@ class MessageTemplatesTest {
                 1,
                 Priority.NORMAL,
                 false,
+                false,
                 false);
     }
 }

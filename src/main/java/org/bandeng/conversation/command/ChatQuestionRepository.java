@@ -8,6 +8,7 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.data.Sql;
 import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Outbox;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -37,8 +38,8 @@ class ChatQuestionRepository implements ChatQuestionStore {
                         and later.reply_to is distinct from m.id) as adjacent
                 from message m left join delivery d on d.message_id = m.id
                 where m.resident_id = $1 and m.question_until > $3 and (m.direction = 'in'
-                    or d.status in ('sending', 'sent', 'unconfirmed') or m.question ->> 'type' = 'DICTATION')
-                order by at desc, m.id desc""", context.resident().id(), context.messageId(), clock.instant())
+                    or %s or m.question ->> 'type' = 'DICTATION')
+                order by at desc, m.id desc""".formatted(Outbox.ARRIVED), context.resident().id(), context.messageId(), clock.instant())
                 .map(row -> new AskedQuestion(
                         row.id, json.readValue(row.question, ChatQuestion.class), row.at, row.adjacent))
                 .filter(asked -> asked.adjacent() || !asked.question().followUp());

@@ -10,6 +10,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.data.UnitOfWork;
 import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.notification.Outbox;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -63,7 +64,8 @@ public class Transcript {
         return sql.query(Line.class, """
                         select * from (
                             select m.id, m.direction = 'in' as inbound, m.author, m.staff_id, m.kind, m.content as text, m.media_id, m.created_at as at,
-                                   coalesce(e.status, '') as media_status, coalesce(d.status, case when m.reply_to is null then '' else 'sent' end) as delivery,
+                                   coalesce(e.status, '') as media_status, case when d.status = 'failed' and d.problem = $4 then 'outdated'
+                                       else coalesce(d.status, case when m.reply_to is null then '' else 'sent' end) end as delivery,
                                    coalesce(d.channel, case when m.reply_to is not null and d.status is null then 'passive' else '' end) as channel, coalesce(d.problem, '') as problem,
                                    coalesce((select name from staff where id = m.corrected_by), '') as corrected_by, coalesce(m.original_content, '') as original,
                         m.author = 'system' and m.ticket_id is null and m.reply_to is null and m.notice not in ('', 'hand-back') as broadcast
@@ -73,7 +75,7 @@ public class Transcript {
                               and not exists (
                                   select 1 from message q where q.id = m.reply_to and q.kind = 'sealed')
                             order by m.id desc limit $3) latest
-                        order by id""", resident, work, limit);
+                        order by id""", resident, work, limit, Outbox.OUTDATED);
     }
 
     /**

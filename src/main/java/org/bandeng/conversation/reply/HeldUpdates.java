@@ -10,19 +10,19 @@ import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.inbound.InboundMessage.Content;
 import org.bandeng.conversation.reply.CombinedReply.Occasion;
 import org.bandeng.conversation.state.StoredConversation;
-import org.bandeng.dialog.PushRights;
 import org.bandeng.dialog.ReplyComposer;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.notification.AccountChannels;
-import org.bandeng.notification.Channel;
 import org.bandeng.notification.HeldMessage;
 import org.bandeng.notification.HeldMessages;
 import org.bandeng.notification.MessagingWindow;
+import org.bandeng.notification.Outbox;
+import org.bandeng.notification.Promises;
 import org.bandeng.publishing.PublishedDialogs;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Makes the passive reply do the work of pushes. It changes nothing for an account that may push. */
+/** Makes the passive reply do the work of pushes. It changes nothing while the account can push. */
 @Component
 @RequiredArgsConstructor
 @Slf4j
@@ -30,11 +30,14 @@ public class HeldUpdates {
 
     private final AccountChannels account;
     private final HeldMessages held;
+    private final Outbox outbox;
+    private final Promises promises;
     private final PublishedDialogs dialogs;
     private final Clock clock;
 
+    /** Returns whether nothing can be pushed, because of the kind of account or because WeChat refuses it for now. */
     public boolean onlyReplies() {
-        return account.onlyReplies();
+        return account.carriesInReplies();
     }
 
     /** Turns 消息 into an event, so that it answers no question and staff need not reply to it. */
@@ -52,8 +55,7 @@ public class HeldUpdates {
 
     /** Returns the composer that promises only what the account can do. */
     public ReplyComposer composer() {
-        PushRights pushing = account.offers(Channel.TEMPLATE) ? PushRights.ANY_TIME : PushRights.FOR_TWO_DAYS;
-        return new ReplyComposer(dialogs.notices(), onlyReplies() ? PushRights.NEVER : pushing);
+        return new ReplyComposer(dialogs.notices(), promises.rights());
     }
 
     /** Returns the reply that consists of one notice. */
@@ -82,6 +84,7 @@ public class HeldUpdates {
                                 combined.carried().stream().map(HeldMessage::id).toList(),
                                 message.key())
                         .map(combined::keeping))
+                .delayUntil(combined -> combined.waiting() > 0 ? outbox.releaseUncarried(sender).onErrorComplete() : Mono.empty())
                 .map(combined -> new Reply(combined.text(dialogs.notices()), reply.messageId()))
                 .defaultIfEmpty(withNothingHeld(reply, message))
                 .doOnError(problem -> log.warn("Held messages could not be added to a reply", problem))

@@ -146,7 +146,8 @@ public class ConversationController {
         model.addAttribute("resident", resident)
                 .addAttribute(
                         "reach",
-                        messageQuota.statusOf(resident.id()).map(quota -> QuotaView.of(resident, quota, times)));
+                        messageQuota.statusOf(resident.id()).map(quota -> QuotaView.of(resident, quota, times)))
+                .addAttribute("routeOpen", replies.canReplyNow(resident.id()));
         return access.visibilityOf(user)
                 .flatMap(visibility -> conversations
                         .partOf(resident.id(), visibility)

@@ -29,7 +29,7 @@ import reactor.core.publisher.Mono;
 public class OutageCommands implements ChatFeature {
 
     private static final String MENTION = "outage-mention";
-    private static final String LIST = "outage-list";
+    static final String LIST = "outage-list";
 
     /** More do not fit into one reply. */
     private static final int MOST_LISTED = 4;
@@ -125,7 +125,7 @@ public class OutageCommands implements ChatFeature {
         return mention(enquiry, context).switchIfEmpty(documentOr(none, "outage-document-mention", context));
     }
 
-    private Mono<Notice> list(Candidate asked, MessageContext context) {
+    Mono<Notice> list(Candidate asked, MessageContext context) {
         boolean named = idOf(asked) != null;
         PlaceId place = named ? idOf(asked) : context.resident().home();
         return tell(LIST, current(outage -> outage.terms().touches(place, context.directory())), context)

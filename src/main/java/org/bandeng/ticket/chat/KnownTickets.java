@@ -17,11 +17,14 @@ import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
 import org.bandeng.data.UnitOfWork;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.KnownTicket.Visit.Stage;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.nlu.danger.Triage;
+import org.bandeng.notification.Outbox;
 import org.bandeng.ticket.Labels;
 import org.bandeng.ticket.LoadedTickets;
 import org.bandeng.ticket.StoredTicket;
@@ -48,21 +51,30 @@ class KnownTickets implements TicketSource, ArrivalSource {
     /** As long as {@code SurveyService} lets a rating be corrected. */
     private static final Duration CORRECTION_WINDOW = Duration.ofHours(1);
 
-    /** Selects the tickets of {@code who}. The offsets keep each part a lookup by index. */
+    /** Selects the tickets of {@code who}. A survey, a proposal or an offer counts from its arrival. The offsets keep each part a lookup by index. */
     private static final String KNOWN = """
             select t.*, k.assigned,
-                   greatest(t.opened_at, (select max(m.created_at) from message m
-                                          where m.resident_id = who.sender_id and m.ticket_id = t.id and m.kind <> 'report'),
+                   greatest(t.opened_at, (select max(m.created_at) from message m left join delivery d on d.message_id = m.id
+                       where m.resident_id = who.sender_id and m.ticket_id = t.id and m.kind <> 'report'
+                         and (d.problem is null or %3$s)),
                             (select max(e.at) from ticket_event e
                              where k.assigned and e.ticket_id = t.id and e.staff_id = t.assignee_id)) as told_at, surveys.*,
                    t.proposal_side is not null and coalesce((
                        select m.ticket_id = t.id and m.notice like '%%appointment-proposed'
                        from message m left join delivery d on d.message_id = m.id
                        where m.resident_id = who.sender_id and m.direction = 'out' and m.media_id is null
-                         and coalesce(d.status, 'sent') in ('sending', 'sent', 'unconfirmed')
+                         and (d.status is null or %3$s)
                        order by coalesce(d.sent_at, m.created_at) desc, m.id desc limit 1), false) as just_proposed,
+                   t.proposal_side is not null and coalesce((
+                       select %3$s from message m join delivery d on d.message_id = m.id
+                       where m.ticket_id = t.id and m.resident_id = who.sender_id and m.notice like '%%appointment-proposed'
+                       order by m.id desc limit 1), false) as proposal_arrived,
+                   k.assigned and t.status = 'dispatched' and coalesce((
+                       select not %3$s from message m join delivery d on d.message_id = m.id
+                       where m.ticket_id = t.id and m.resident_id = who.sender_id and m.notice = 'work-offered'
+                       order by m.id desc limit 1), false) as offer_waits,
                    coalesce((select case when m.direction = 'in' or m.reply_to is not null then 'THEIRS'
-                           when coalesce(d.status, 'sent') in ('sending', 'sent', 'unconfirmed') and not exists (
+                           when (d.status is null or %3$s) and not exists (
                                select 1 from message later where later.resident_id = who.sender_id and later.id > m.id
                                and later.id <> who.message_id and later.direction = 'in' and later.kind <> 'event'
                                and later.created_at >= coalesce(d.sent_at, m.created_at)) then 'OURS' else 'PAST' end
@@ -75,9 +87,13 @@ class KnownTickets implements TicketSource, ArrivalSource {
                   (select t.id, true from ticket t join staff s on s.id = t.assignee_id
                    where who.staff and s.resident_id = who.sender_id and t.open order by t.updated_at desc limit %1$d)) k,
             lateral (%2$s where t.id = k.id offset 0) t,
-            lateral (select max(asked_at) filter (where score is null) as survey_at, max(answered_at) as rated_at
-                     from survey where ticket_id = t.id and resident_id = who.sender_id) surveys
-            where who.tickets or who.staff order by t.id desc offset 0""".formatted(MAX_TICKETS, StoredTicket.SELECT);
+            lateral (select max(asked_at + (
+                         select coalesce(d.sent_at, d.due_at) - m.created_at from message m join delivery d on d.message_id = m.id
+                         where m.ticket_id = t.id and m.resident_id = who.sender_id and starts_with(m.choices, 'rate:')
+                           and m.created_at >= asked_at and %3$s order by m.id limit 1)) filter (where score is null) as survey_at,
+                     max(answered_at) as rated_at
+                 from survey where ticket_id = t.id and resident_id = who.sender_id) surveys
+            where who.tickets or who.staff order by t.id desc offset 0""".formatted(MAX_TICKETS, StoredTicket.SELECT, Outbox.ARRIVED);
 
     private static final Read<Arrival.Key, Found> SITUATION = new Read<>(
             Arrival.Key.class,
@@ -140,9 +156,19 @@ class KnownTickets implements TicketSource, ArrivalSource {
                 .flatMap(rows -> {
                     Instant now = clock.instant();
                     return Flux.fromIterable(rows)
+                            .filter(row -> !(row.offerWaits && isBareAnswer(context)))
                             .concatMap(row -> withTriage(row, row.toTicket(context, now, clock.getZone())))
                             .collectList();
                 });
+    }
+
+    /** Words such as 好的 take no job whose offer has not arrived. Whoever names the job or the step knows of it. */
+    private static boolean isBareAnswer(MessageContext context) {
+        return context.content() instanceof InboundMessage.Content.Text said
+                && said.choice().isEmpty()
+                && (AnswerPatterns.normalize(said.text()).length() == 1
+                        || YesNo.isYes(said.text())
+                        || YesNo.isNo(said.text()));
     }
 
     /** The reporter of an alarm that staff have just merged into a neighbour's still needs its card. */
@@ -178,6 +204,8 @@ class KnownTickets implements TicketSource, ArrivalSource {
             @Nullable Instant surveyAt,
             @Nullable Instant ratedAt,
             boolean justProposed,
+            boolean proposalArrived,
+            boolean offerWaits,
             String lastWord) {
 
         KnownTicket toTicket(MessageContext context, Instant now, ZoneId zone) {
@@ -214,8 +242,8 @@ class KnownTickets implements TicketSource, ArrivalSource {
         private KnownTicket.Visit visit(Instant now, ZoneId zone) {
             Proposal proposal = stored.ticket().proposal();
             Appointment appointment = stored.ticket().appointment();
-            if (proposal != null && !proposal.time().isOver(now)) {
-                boolean mine = assigned == (proposal.side() == Proposal.Side.STAFF);
+            boolean mine = proposal != null && assigned == (proposal.side() == Proposal.Side.STAFF);
+            if (proposal != null && !proposal.time().isOver(now) && (mine || proposalArrived)) {
                 Stage theirs = justProposed ? Stage.ASKED : Stage.PROPOSED;
                 return new KnownTicket.Visit(
                         mine ? Stage.OFFERED : theirs, LocalDateTime.ofInstant(proposal.start(), zone));

@@ -14,6 +14,7 @@ import org.bandeng.data.DueJob;
 import org.bandeng.notification.AccountChannels;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.Outbox;
+import org.bandeng.wechat.ApiCircuitBreaker;
 import org.bandeng.wechat.WeChatAccount;
 import org.bandeng.wechat.rights.AccountStatusRepository.Stored;
 import org.springframework.beans.factory.ObjectProvider;
@@ -41,6 +42,7 @@ public class AccountRights implements AccountChannels {
 
     private final WeChatAccount account;
     private final AccountProbe probe;
+    private final ApiCircuitBreaker circuitBreaker;
     private final AccountStatusRepository repository;
 
     /** The outbox asks for the rights itself. */
@@ -96,6 +98,11 @@ public class AccountRights implements AccountChannels {
     public boolean offers(Channel channel) {
         AccountRight right = RIGHTS_OF_CHANNELS.get(channel);
         return right == null || allows(right);
+    }
+
+    @Override
+    public boolean isRefused() {
+        return circuitBreaker.isRefusingMessages();
     }
 
     @Override

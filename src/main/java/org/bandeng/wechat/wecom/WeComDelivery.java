@@ -46,7 +46,8 @@ class WeComDelivery implements StaffChannel {
 
     /** A hiccup gets a second try unless there is danger. After that, and after a refusal, the official account takes over. */
     private static Delivery.Outcome outcomeOf(WeComException refused, PendingMessage message) {
-        String problem = String.valueOf(refused.getMessage());
+        String problem = refused.getMessage()
+                + (refused.reason() == WeComException.Reason.ADDRESS ? " for the ip " + refused.detail() : "");
         if (refused.reason() == WeComException.Reason.USER) {
             return new Delivery.Outcome.Closed(problem, MessageQuota.ClosedReason.NO_RIGHT);
         }

@@ -274,7 +274,7 @@ class StaffOnTheMoveIT extends PhoneStories {
             60020                             | 1
             0,"invaliduser":"ZhaoShiFu"       | 1
             """)
-    void theOfficialAccountTakesOver(String answer, int calls) {
+    void theOfficialAccountTakesOver(String answer, int calls) throws Exception {
         program.bean(StoredSettings.class)
                 .save(Map.of(
                         WeComApp.CORP_ID,
@@ -293,6 +293,9 @@ class StaffOnTheMoveIT extends PhoneStories {
 
         assertThat(weChat.awaitPush(chat.openId(), "派给您一单").toString()).contains("/r/w/", "work:accept");
         assertThat(weChat.postsTo(SEND, "ZhaoShiFu")).hasSize(calls);
+        phone.logIn("admin", Staff.PASSWORD);
+        assertThat(open("/inbox").select("#refused-wecom").text().contains("企业可信IP"))
+                .isEqualTo(answer.equals("60020"));
     }
 
     @Test

@@ -1,0 +1,164 @@
+package org.bandeng.notification;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ResidentId;
+import org.bandeng.data.Sql;
+import org.bandeng.data.SqlParameters;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Repository;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Checks a message that has waited, just before it goes out on any route. A notice that has expired or is no longer true is dropped,
+ * and any other is brought up to date. What staff have written is neither dropped nor changed.
+ */
+@Repository
+@RequiredArgsConstructor
+class LateMessages {
+
+    private static final DateTimeFormatter WRITTEN = DateTimeFormatter.ofPattern("MM-dd HH:mm", Locale.ROOT);
+
+    private final Sql sql;
+
+    /** The tickets write to the outbox themselves. */
+    private final ObjectProvider<TicketNoticeReview> tickets;
+
+    private final NoticeSource texts;
+    private final TransactionalOperator transaction;
+    private final JsonMapper json;
+    private final Clock clock;
+
+    /** Returns a claimed message as it may be pushed now; empty if it was dropped. */
+    Mono<PendingMessage> check(PendingMessage message) {
+        if (!message.late()) {
+            return Mono.just(message);
+        }
+        return find("d.message_id = :id", new SqlParameters().with("id", message.messageId()))
+                .next()
+                .flatMap(row -> check(row).map(now -> message.asNotice(now.name(), now.facts())
+                        .withText(
+                                isFromEarlierDay(row) && RelativeDays.occurIn(now.text())
+                                        ? withTime(now.text(), row.createdAt, false)
+                                        : now.text())));
+    }
+
+    /** Checks the messages whose delivery {@code d} meets a condition. */
+    Mono<Void> checkAll(String condition, SqlParameters parameters) {
+        return find(condition, parameters).concatMap(this::check).then();
+    }
+
+    /** A person's 明天 is true for the time of writing, so the reader needs that time. */
+    String withTime(String text, Instant written, boolean aiMade) {
+        String time = LocalDateTime.ofInstant(written, clock.getZone()).format(WRITTEN);
+        return texts.notices().render(aiMade ? "held-ai-made" : "held", Map.of("time", time, "text", text));
+    }
+
+    private Flux<Row> find(String condition, SqlParameters parameters) {
+        return sql.query(Row.class, """
+                        select m.id, m.resident_id, m.author, m.notice, m.facts::text as facts, m.content, m.ticket_id, m.event_id,
+                               m.created_at, d.expires_at, d.important, array(
+                                   select n.notice from message n join delivery e on e.message_id = n.id
+                                   where n.ticket_id = m.ticket_id and n.resident_id = m.resident_id and n.id > m.id
+                                     and n.author = 'system' and n.media_id is null and e.status <> 'failed') as later
+                        from delivery d join message m on m.id = d.message_id where %s order by m.id""".formatted(condition), parameters)
+                .collectList()
+                .flatMapIterable(rows -> rows);
+    }
+
+    /** An important message has a task for staff, who judge it themselves. */
+    private Mono<WaitingNotice> check(Row row) {
+        WaitingNotice written = row.toNotice(json);
+        if (row.expiresAt != null && row.expiresAt.isBefore(clock.instant())) {
+            return expire(row).then(Mono.empty());
+        }
+        if (!row.author.equals("system") || row.important) {
+            return Mono.just(written);
+        }
+        return (row.ticketId == null ? Mono.just(written) : tickets.getObject().review(written))
+                .map(now -> withDates(row, written, now))
+                .delayUntil(now -> now.equals(written) ? Mono.empty() : store(row, now))
+                .switchIfEmpty(Mono.defer(() -> drop(row, written).then(Mono.empty())));
+    }
+
+    /** The values that the review has put in are worded for today, and all others for the day of writing. */
+    private WaitingNotice withDates(Row row, WaitingNotice written, WaitingNotice reviewed) {
+        if (!isFromEarlierDay(row)) {
+            return reviewed;
+        }
+        String due = reviewed.fact("due");
+        boolean moved = !due.equals(written.fact("due"));
+        String dated = RelativeDays.toDates(due, LocalDate.now(clock));
+        return (moved ? reviewed.updated(Map.of("due", dated, "deadline", dated)) : reviewed).withDates(dayOf(row));
+    }
+
+    private boolean isFromEarlierDay(Row row) {
+        return dayOf(row).isBefore(LocalDate.now(clock));
+    }
+
+    private LocalDate dayOf(Row row) {
+        return LocalDate.ofInstant(row.createdAt, clock.getZone());
+    }
+
+    /** A message that was erased meanwhile stays so. */
+    private Mono<Void> store(Row row, WaitingNotice now) {
+        return sql.execute(
+                "update message set notice = $2, content = $3, facts = $4::jsonb where id = $1 and content = $5",
+                row.id,
+                now.name(),
+                now.text(),
+                json.writeValueAsString(now.facts()),
+                row.content);
+    }
+
+    private Mono<Void> expire(Row row) {
+        return sql.execute("""
+                with expired as (
+                    delete from delivery where message_id = $1 and status in ('pending', 'sending', 'held') returning message_id)
+                update message set kind = 'sealed', question = null, question_until = null
+                where id in (select message_id from expired)""", row.id);
+    }
+
+    /** A template message whose answer was lost may have arrived. */
+    private Mono<Void> drop(Row row, WaitingNotice notice) {
+        return sql.update("""
+                        update delivery set status = case when template_id is null then 'failed' else 'unconfirmed' end,
+                            problem = $2, claimed_until = null
+                        where message_id = $1 and status in ('pending', 'sending', 'held')""", row.id, Outbox.OUTDATED)
+                .filter(rows -> rows > 0)
+                .flatMap(rows -> tickets.getObject().replace(notice))
+                .as(transaction::transactional);
+    }
+
+    private record Row(
+            long id,
+            ResidentId resident,
+            String author,
+            String notice,
+            String facts,
+            String content,
+            @Nullable Long ticketId,
+            @Nullable Long eventId,
+            Instant createdAt,
+            @Nullable Instant expiresAt,
+            boolean important,
+            List<String> later) {
+
+        WaitingNotice toNotice(JsonMapper json) {
+            Map<String, String> values = json.readValue(facts, new TypeReference<Map<String, String>>() {});
+            return new WaitingNotice(resident, notice, values, content, ticketId, eventId, createdAt, later);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package org.bandeng.notification;
+
+import lombok.RequiredArgsConstructor;
+import org.bandeng.data.Sql;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Mono;
+
+/** Decides how many of the five customer-service messages a message must leave, so that a ticket's result gets one. */
+@Repository
+@RequiredArgsConstructor
+class QuotaReserve {
+
+    /** For the acceptance, a visit and the result. */
+    private static final int LEFT_BY_ANNOUNCEMENTS = 3;
+
+    /** For the words that go with the picture, and the result. */
+    private static final int LEFT_BY_PICTURES = 2;
+
+    private final Sql sql;
+    private final ObjectProvider<TicketNoticeReview> tickets;
+
+    Mono<Integer> of(PendingMessage message, QuotaStatus quota) {
+        int usual = message.priority().reserve();
+        int wanted = message.unasked() ? LEFT_BY_ANNOUNCEMENTS : message.media() != null ? LEFT_BY_PICTURES : 0;
+        boolean scarce = quota.serviceLeft() <= wanted;
+        if (message.urgent() || quota.serviceLeft() <= usual || !(scarce || message.late())) {
+            return Mono.just(usual);
+        }
+        return (scarce ? tickets.getObject().awaitsResult(message.resident()) : Mono.just(false))
+                .flatMap(awaits -> awaits ? Mono.just(wanted) : aheadOf(message))
+                .map(reserve -> Math.max(usual, reserve));
+    }
+
+    /** Counts the later messages that matter more: results, and for a picture all texts. */
+    private Mono<Integer> aheadOf(PendingMessage message) {
+        if (message.choices().keySet().stream().anyMatch(id -> id.startsWith("rate:"))) {
+            return Mono.just(0);
+        }
+        return sql.queryFirst(Integer.class, """
+                select count(*)::int from delivery d join message m on m.id = d.message_id
+                where d.resident_id = $1 and d.message_id > $2 and d.status in ('pending', 'sending')
+                  and (m.notice in ('resolved', 'explained') or $3 and m.media_id is null and not d.unasked)""", message.resident(), message.messageId(), message.media() != null);
+    }
+}

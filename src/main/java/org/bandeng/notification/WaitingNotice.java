@@ -1,0 +1,95 @@
+package org.bandeng.notification;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import lombok.With;
+import org.bandeng.community.ResidentId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A notice that could not be sent when it was written. Its wording can be brought up to date, apart from what people have written.
+ *
+ * @param eventId the ticket event that it announces, if any
+ * @param later the names of the notices about the same ticket that were written to the recipient since, and have not failed
+ */
+public record WaitingNotice(
+        ResidentId recipient,
+        @With String name,
+        Map<String, String> facts,
+        @With String text,
+        @Nullable Long ticketId,
+        @Nullable Long eventId,
+        Instant writtenAt,
+        List<String> later) {
+
+    /** The facts that may hold a person's own words. */
+    private static final List<String> QUOTED = List.of("note", "summary", "text", "title");
+
+    public String fact(String key) {
+        return facts.getOrDefault(key, "");
+    }
+
+    /** Returns a copy with the present values of those facts that it has. */
+    public WaitingNotice updated(Map<String, String> present) {
+        Map<String, String> all = new HashMap<>(facts);
+        Map<String, String> replaced = quotes(UnaryOperator.identity());
+        present.forEach((key, value) -> {
+            if (!fact(key).isEmpty()) {
+                all.put(key, value);
+                replaced.put(fact(key), value);
+            }
+        });
+        return with(all, rewritten(replaced, UnaryOperator.identity()));
+    }
+
+    /** Returns a copy that names dates in place of words such as 明天. */
+    WaitingNotice withDates(LocalDate written) {
+        UnaryOperator<String> dated = words -> RelativeDays.toDates(words, written);
+        Map<String, String> quotes = quotes(RelativeDays::withoutThoseBeforeDates);
+        Map<String, String> all = new HashMap<>(facts);
+        all.replaceAll((key, value) -> quotes.getOrDefault(value, dated.apply(value)));
+        return with(all, rewritten(quotes, dated));
+    }
+
+    /** A note that begins with the ticket's status is our own wording. */
+    private Map<String, String> quotes(UnaryOperator<String> change) {
+        String status = fact("ticket.status");
+        Map<String, String> quotes = new HashMap<>();
+        QUOTED.stream()
+                .map(this::fact)
+                .filter(words -> !words.isEmpty() && (status.isEmpty() || !words.startsWith(status + "（")))
+                .forEach(words -> quotes.put(words, change.apply(words)));
+        return quotes;
+    }
+
+    /** Replaces in one pass, the longest first, so that a place inside a person's words stays as they wrote it. */
+    private String rewritten(Map<String, String> replaced, UnaryOperator<String> between) {
+        if (replaced.isEmpty()) {
+            return between.apply(text);
+        }
+        Matcher found = Pattern.compile(replaced.keySet().stream()
+                        .sorted(Comparator.comparingInt(String::length).reversed())
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("|")))
+                .matcher(text);
+        StringBuilder result = new StringBuilder();
+        int end = 0;
+        while (found.find()) {
+            result.append(between.apply(text.substring(end, found.start()))).append(replaced.get(found.group()));
+            end = found.end();
+        }
+        return result.append(between.apply(text.substring(end))).toString();
+    }
+
+    private WaitingNotice with(Map<String, String> otherFacts, String otherText) {
+        return new WaitingNotice(recipient, name, otherFacts, otherText, ticketId, eventId, writtenAt, later);
+    }
+}

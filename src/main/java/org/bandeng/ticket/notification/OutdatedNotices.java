@@ -1,0 +1,231 @@
+package org.bandeng.ticket.notification;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.ResidentId;
+import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.notification.Outbox;
+import org.bandeng.notification.OutgoingMessage;
+import org.bandeng.notification.Priority;
+import org.bandeng.notification.TicketNoticeReview;
+import org.bandeng.notification.WaitingNotice;
+import org.bandeng.notification.staff.StaffMessages;
+import org.bandeng.publishing.PublishedDialogs;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketId;
+import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.chat.TicketFormatter;
+import org.bandeng.ticket.chat.TicketLinks;
+import org.bandeng.ticket.notification.NoticeValidity.Claim;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Applies {@link NoticeValidity} to a notice that has waited, and tells the present state in place of one that was dropped. */
+@Component
+@RequiredArgsConstructor
+class OutdatedNotices implements TicketNoticeReview {
+
+    static final String PRESENT_STATE = "present-state";
+
+    /** The fact that names the ticket's version in a notice which announces no event. */
+    private static final String VERSION = "ticket.version";
+
+    /** After these a colleague must not go on with a job, whatever has become of it. */
+    private static final Set<String> RELEASES =
+            Set.of(AssigneePushes.PASSED_ON, AssigneePushes.TAKEN, AssigneePushes.WITHDRAWN, AssigneePushes.MERGED);
+
+    private static final int LATEST_TICKETS = 12;
+
+    private final TicketRepository tickets;
+    private final StaffRepository staff;
+    private final PlaceRepository places;
+    private final TicketViewers viewers;
+    private final TicketFormatter formatter;
+    private final TicketLinks links;
+    private final PublishedDialogs dialogs;
+    private final Outbox outbox;
+    private final Clock clock;
+
+    @Override
+    public Mono<WaitingNotice> review(WaitingNotice notice) {
+        return historySince(notice).flatMap(history -> {
+            NoticeValidity validity = validity(notice, history);
+            return Mono.just(notice)
+                    .filter(written -> validity.holds(written.name(), written.later()))
+                    .map(valid -> withoutPastVisit(valid, validity.now()))
+                    .switchIfEmpty(Mono.fromSupplier(() -> wordsIn(notice)))
+                    .flatMap(valid -> asSeenBy(notice, validity.now())
+                            .map(seen -> valid.updated(presentFacts(valid, validity.then(), seen)))
+                            .defaultIfEmpty(valid));
+        });
+    }
+
+    /** A proposal has a line about the agreed time that it would replace. */
+    private WaitingNotice withoutPastVisit(WaitingNotice notice, Ticket now) {
+        String agreed = notice.name().contains("appointment-") ? notice.fact("summary") : "";
+        return agreed.isEmpty() || now.comingVisit(clock.instant()).isPresent()
+                ? notice
+                : notice.withText(notice.text()
+                        .lines()
+                        .filter(line -> !line.contains(agreed))
+                        .collect(Collectors.joining("\n")));
+    }
+
+    /** The reason for a hold is a colleague's own words, which arrive even after the hold. */
+    private @Nullable WaitingNotice wordsIn(WaitingNotice outdated) {
+        return outdated.name().startsWith("waiting-") && !outdated.fact("note").isEmpty()
+                ? outdated.withName("staff-message").withText(dialogs.notices().render("staff-message", outdated.facts()))
+                : null;
+    }
+
+    private Map<String, String> presentFacts(WaitingNotice notice, Ticket then, Ticket seen) {
+        Map<String, String> facts = new HashMap<>(formatterFor(notice).notificationVariables(seen));
+        facts.put("ticket.status", TicketFormatter.status(seen, dialogs.notices()));
+        if (Objects.equals(then.dueAt(), seen.dueAt())) {
+            facts.remove("due");
+        } else {
+            facts.put("deadline", formatterFor(notice).due(seen));
+        }
+        if (notice.name().equals("work-relocated")) {
+            facts.put("text", formatter.visit(seen, dialogs.notices()));
+        }
+        return facts;
+    }
+
+    @Override
+    public Mono<Void> replace(WaitingNotice dropped) {
+        if (dropped.later().stream().map(Claim::of).anyMatch(claim -> claim != Claim.WORDS && claim != Claim.EVENT)) {
+            return Mono.empty();
+        }
+        return historySince(dropped)
+                .filter(history -> !hasActedLast(dropped, history))
+                .map(history -> validity(dropped, history))
+                .filterWhen(validity -> isConcerned(dropped, validity))
+                .flatMap(validity -> asSeenBy(dropped, validity.now()))
+                .flatMap(seen -> outbox.put(presentState(dropped, seen)));
+    }
+
+    /** Whoever has brought about the present state has seen it. */
+    private static boolean hasActedLast(WaitingNotice notice, List<TicketEvent> history) {
+        for (int i = history.size() - 1; i > 0; i--) {
+            TicketEvent event = history.get(i);
+            if (!state(event.ticket()).equals(state(history.get(i - 1).ticket()))) {
+                StaffId colleague = colleagueOf(notice);
+                return colleague != null
+                        ? colleague.equals(event.actor().staff())
+                        : event.actor().kind() == Actor.Kind.RESIDENT
+                                && event.ticket().resident().equals(notice.recipient());
+            }
+        }
+        return false;
+    }
+
+    private static List<Object> state(Ticket ticket) {
+        return Arrays.asList(
+                ticket.status(),
+                ticket.assignee(),
+                ticket.dueAt(),
+                ticket.placeText(),
+                ticket.appointment(),
+                ticket.proposal());
+    }
+
+    private Mono<Boolean> isConcerned(WaitingNotice dropped, NoticeValidity validity) {
+        Ticket now = validity.now();
+        return validity.reader() == null
+                ? tickets.reportersOf(now).hasElement(dropped.recipient())
+                : Mono.just((validity.isReaders(now) && now.status().isOpen()) || RELEASES.contains(dropped.name()));
+    }
+
+    private OutgoingMessage presentState(WaitingNotice dropped, Ticket seen) {
+        NotificationTexts texts = dialogs.notices();
+        StaffId colleague = colleagueOf(dropped);
+        Map<String, String> facts = formatterFor(dropped).notificationVariables(seen);
+        facts.put("ticket.status", TicketFormatter.status(seen, texts));
+        facts.put("note", formatterFor(dropped).statusWithDeadline(seen, texts));
+        facts.put("text", seen.comingVisit(clock.instant()).isPresent() ? formatter.visit(seen, texts) : "");
+        facts.put("time", formatter.timestamp(clock.instant()));
+        facts.put(VERSION, String.valueOf(seen.version()));
+        if (colleague == null && seen.resident().equals(dropped.recipient())) {
+            links.pageOf(seen).ifPresent(page -> facts.put("page", page));
+        }
+        String name = colleague == null ? PRESENT_STATE : AppointmentNotifications.WORK + PRESENT_STATE;
+        boolean released = colleague != null && !(colleague.equals(seen.assignee()) && seen.status().isOpen());
+        OutgoingMessage message = new OutgoingMessage(
+                dropped.recipient(),
+                OutgoingMessage.Author.SYSTEM,
+                null,
+                texts.render(released ? "work-no-longer-yours" : name, facts),
+                new OutgoingMessage.Options(
+                        name, facts, Map.of(), null, seen.id().value(), null, null, false, false),
+                Duration.ZERO,
+                Priority.NORMAL);
+        return colleague == null ? message : message.toStaff(colleague);
+    }
+
+    @Override
+    public Mono<Boolean> awaitsResult(ResidentId resident) {
+        return tickets.reportedOrFollowedBy(resident, LATEST_TICKETS)
+                .any(ticket -> ticket.status().isOpen());
+    }
+
+    /** Returns the events from the one after which the notice was written; empty if the ticket is gone. */
+    private Mono<List<TicketEvent>> historySince(WaitingNotice notice) {
+        return Mono.justOrEmpty(notice.ticketId())
+                .flatMap(id -> tickets.find(new TicketId(id)))
+                .flatMap(ticket -> tickets.history(ticket).collectList())
+                .filter(all -> !all.isEmpty())
+                .map(all -> all.subList(
+                        (int) all.stream()
+                                .skip(1)
+                                .takeWhile(event -> isKnownTo(notice, event))
+                                .count(),
+                        all.size()));
+    }
+
+    private static boolean isKnownTo(WaitingNotice notice, TicketEvent event) {
+        Long announced = notice.eventId();
+        if (announced != null) {
+            return event.id() <= announced;
+        }
+        return notice.fact(VERSION).isEmpty()
+                ? !event.at().isAfter(notice.writtenAt())
+                : event.version() <= Integer.parseInt(notice.fact(VERSION));
+    }
+
+    private NoticeValidity validity(WaitingNotice notice, List<TicketEvent> history) {
+        return new NoticeValidity(
+                history.get(0).ticket(), history.get(history.size() - 1).ticket(), colleagueOf(notice), notice.writtenAt(), clock.instant());
+    }
+
+    private Mono<Ticket> asSeenBy(WaitingNotice notice, Ticket ticket) {
+        StaffId colleague = colleagueOf(notice);
+        if (colleague != null) {
+            return staff.find(colleague).flatMap(member -> viewers.asSeenBy(member, ticket));
+        }
+        return places.directory().map(directory -> ticket.asSeenBy(notice.recipient(), directory));
+    }
+
+    private TicketFormatter formatterFor(WaitingNotice notice) {
+        return colleagueOf(notice) == null ? formatter.forResidents() : formatter;
+    }
+
+    private static @Nullable StaffId colleagueOf(WaitingNotice notice) {
+        String id = notice.fact(StaffMessages.RECIPIENT);
+        return id.isEmpty() ? null : new StaffId(Long.parseLong(id));
+    }
+}

@@ -1,0 +1,94 @@
+package org.bandeng.wechat.web;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.notification.AccountChannels;
+import org.bandeng.notification.DeliveryAttemptRepository;
+import org.bandeng.notification.NotificationService;
+import org.bandeng.notification.staff.StaffChannel;
+import org.bandeng.wechat.ApiCircuitBreaker;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Lets the inbox say that messages do not arrive, and what the office can do about it. */
+@ControllerAdvice
+@RequiredArgsConstructor
+class DeliveryWarningAdvice {
+
+    /** The pages with the queue or the reply box. */
+    private static final Pattern WORKBENCH = Pattern.compile("/inbox(/queue|/(tickets|residents)/[0-9]+(/.*)?)?");
+
+    private static final Pattern ERRCODE = Pattern.compile("answered ([0-9]+)");
+    private static final Pattern ADDRESS = Pattern.compile("\\bip:? ?([0-9a-fA-F]*[.:][0-9a-fA-F.:]+)");
+    private static final Duration SHOWN_FOR = Duration.ofDays(1);
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofMillis(500);
+
+    private final ApiCircuitBreaker circuitBreaker;
+    private final DeliveryAttemptRepository attempts;
+    private final AccountChannels account;
+    private final StaffChannel weCom;
+    private final StaffRepository staff;
+    private final NotificationService notifications;
+    private final Clock clock;
+
+    /**
+     * A refusal that concerns every recipient.
+     *
+     * @param platform wechat or wecom
+     * @param address ours as the platform sees it; empty if it has not said so
+     */
+    record Refusal(String platform, String errcode, String address) {
+
+        static Mono<Refusal> in(String platform, String problem) {
+            Matcher errcode = ERRCODE.matcher(problem);
+            Matcher address = ADDRESS.matcher(problem);
+            return errcode.find()
+                    ? Mono.just(new Refusal(platform, errcode.group(1), address.find() ? address.group(1) : ""))
+                    : Mono.empty();
+        }
+    }
+
+    @ModelAttribute("refusals")
+    Mono<List<Refusal>> refusals(ServerHttpRequest request) {
+        return WORKBENCH.matcher(request.getPath().value()).matches()
+                ? Flux.concat(ofWeChat(), ofWeCom()).collectList()
+                : Mono.just(List.of());
+    }
+
+    /** The page must open while Redis is down. */
+    private Mono<Refusal> ofWeChat() {
+        return circuitBreaker
+                .lastRefusal()
+                .filter(problem -> !account.onlyReplies())
+                .timeout(LOOKUP_TIMEOUT)
+                .onErrorComplete()
+                .flatMap(problem -> Refusal.in("wechat", problem));
+    }
+
+    private Mono<Refusal> ofWeCom() {
+        return weCom.isConnected()
+                ? attempts.lastRefusalOfWeCom(clock.instant().minus(SHOWN_FOR))
+                        .flatMap(problem -> Refusal.in("wecom", problem))
+                : Mono.empty();
+    }
+
+    /** Returns whether nobody in the office is sure to get an alert on their phone. */
+    @ModelAttribute("nobodyAlerted")
+    Mono<Boolean> nobodyAlerted(ServerHttpRequest request) {
+        return request.getPath().value().equals("/inbox")
+                ? staff.findOfficeStaffWithPushes()
+                        .collectList()
+                        .flatMapIterable(all -> all)
+                        .concatMap(member -> notifications.alwaysReaches(member.id(), "work-unassigned"))
+                        .all(reached -> !reached)
+                : Mono.just(false);
+    }
+}

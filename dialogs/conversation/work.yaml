@@ -34,7 +34,7 @@ steps:
       - work: accept
       - when: done
         then:
-          - say: 接单了，编号 {ticket.number}，最晚{ticket.due}办好，居民已经知道是您在办。办完回复“办结”。
+          - say: 接单了，编号 {ticket.number}，最晚{ticket.due}办好，我这就告诉居民。办完回复“办结”。
         otherwise:
           - say: 这一单现在不能接：{ticket.line}
       - end:
@@ -116,7 +116,7 @@ steps:
         note: "{words}"
       - when: done
         then:
-          - say: 记下了，已经告诉居民。
+          - say: 记下了，我这就告诉居民。
           - end:
   - when: command == "wait-resident" || command == "wait-parts" || command == "wait-office"
     then:
@@ -144,7 +144,7 @@ steps:
             note: "{words}"
       - when: done
         then:
-          - say: 记下了，编号 {ticket.number} 最晚等到{ticket.due}，已经告诉居民。能接着办了就回复“接着办”。
+          - say: 记下了，编号 {ticket.number} 最晚等到{ticket.due}，我这就告诉居民。能接着办了就回复“接着办”。
           - end:
   - when: command == "decline"
     then:

@@ -127,7 +127,7 @@ class ClosedLoopIT {
         weChat.awaitPush(auntLi.openId(), "陈秀英已接单，最晚");
 
         assertThat(stewardChen.says("进展 " + number + " @王芳 楼上不开门")).contains("居民不该看到");
-        assertThat(stewardChen.says("进展 " + number + " 跟楼上说好了，晚上不敲")).contains("已经告诉居民");
+        assertThat(stewardChen.says("进展 " + number + " 跟楼上说好了，晚上不敲")).contains("我这就告诉居民");
         weChat.awaitPush(auntLi.openId(), "进展：跟楼上说好了");
         assertThat(stewardChen.says("办结")).contains("怎么办好的");
         assertThat(stewardChen.says("1")).as("that tells nobody anything").contains("请用一句话说清楚");

@@ -21,7 +21,7 @@ public enum ChangeRule {
     DISPATCHED(Deadline.NEW, Visit.KEPT, "dispatched", "work-offered", IF_PRESSING),
     ESCALATED(Deadline.NEW, Visit.KEPT, "passed-up", "work-offered", IF_UNASSIGNED),
     ESCALATED_LATE(Deadline.NEW, Visit.KEPT, "escalated", "work-offered", IF_UNASSIGNED),
-    ESCALATED_AFTER_LEAVING(Deadline.NEW, Visit.KEPT, "dispatched", "work-offered", IF_UNASSIGNED),
+    GIVEN_BACK(Deadline.NEW, Visit.KEPT, "dispatched", "work-offered", IF_UNASSIGNED),
     OVERDUE(Deadline.RECOUNTED, Visit.KEPT, "deadline-changed", "work-overdue", IF_UNASSIGNED),
     ACCEPTED(Deadline.TO_RESOLVE, Visit.KEPT, "accepted", "", NEVER),
     STARTED(Deadline.KEPT, Visit.KEPT, "in-progress", "", NEVER),
@@ -93,7 +93,8 @@ public enum ChangeRule {
     public static ChangeRule of(TicketAction action, @Nullable ChangeReason cause) {
         return switch (action) {
             case OPEN -> cause == ChangeReason.NO_RULE ? OPENED_WITHOUT_RULE : OPENED;
-            case DISPATCH, DECLINE -> DISPATCHED;
+            case DISPATCH -> DISPATCHED;
+            case DECLINE -> GIVEN_BACK;
             case ESCALATE -> ofEscalation(cause);
             case OVERDUE -> OVERDUE;
             case ACCEPT -> ACCEPTED;
@@ -121,7 +122,7 @@ public enum ChangeRule {
 
     private static ChangeRule ofEscalation(@Nullable ChangeReason cause) {
         if (cause == ChangeReason.LEFT || cause == ChangeReason.RIGHTS_CHANGED || cause == ChangeReason.AWAY) {
-            return ESCALATED_AFTER_LEAVING;
+            return GIVEN_BACK;
         }
         return cause == ChangeReason.NOT_ACCEPTED || cause == ChangeReason.NOT_RESOLVED ? ESCALATED_LATE : ESCALATED;
     }

@@ -67,7 +67,9 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
     /** Returns the notice of the event itself for the reporters, or an empty string. */
     String toReporters() {
         // Followers must learn their new number, also in an emergency.
-        return event.cause() == ChangeReason.CARRIED_ON ? ChangeRule.RESTORED.getReporterNotice() : ownNoticeToReporters();
+        return event.cause() == ChangeReason.CARRIED_ON
+                ? ChangeRule.RESTORED.getReporterNotice()
+                : ownNoticeToReporters();
     }
 
     private String ownNoticeToReporters() {
@@ -78,7 +80,7 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
         String notice = rule().getReporterNotice();
         return switch (rule()) {
             case OPENED, OPENED_WITHOUT_RULE -> when(event.actor().kind() == Actor.Kind.STAFF, notice);
-            case DISPATCHED, ESCALATED_AFTER_LEAVING -> when(!opensTicket(event) && !keepsPromise(), dispatched());
+            case DISPATCHED, GIVEN_BACK -> when(!opensTicket(event) && !keepsPromise(), dispatched());
             case HELD ->
                 notice + "-" + Objects.requireNonNull(after().waiting()).what().code();
             case RELOCATED -> when(movesPlace(), notice);

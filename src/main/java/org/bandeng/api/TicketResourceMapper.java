@@ -95,7 +95,8 @@ public class TicketResourceMapper {
                 ratings == null ? List.of() : ratings.scores(),
                 Stream.ofNullable(ratings)
                         .flatMap(each -> each.all().stream())
-                        .map(each -> new TicketResource.Rating(each.score(), TicketResource.Person.of(each.resolver(), names)))
+                        .map(each -> new TicketResource.Rating(
+                                each.score(), TicketResource.Person.of(each.resolver(), names)))
                         .toList());
     }
 }

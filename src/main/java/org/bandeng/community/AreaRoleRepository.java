@@ -20,7 +20,12 @@ public class AreaRoleRepository {
     private final Mono<RoleAssignments> current;
 
     AreaRoleRepository(
-            Sql sql, StaffContacts contacts, DirectoryCache cache, Workload workload, ScopeRepository scopes, LeaveRepository leaves) {
+            Sql sql,
+            StaffContacts contacts,
+            DirectoryCache cache,
+            Workload workload,
+            ScopeRepository scopes,
+            LeaveRepository leaves) {
         this.sql = sql;
         this.contacts = contacts;
         this.cache = cache;

@@ -29,7 +29,8 @@ import org.bandeng.yaml.YamlMap;
  * @param holidays days on which the office is closed, regardless of the weekday
  * @param workdays days that have Monday's hours, regardless of the weekday
  */
-public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> holidays, Set<LocalDate> workdays) implements OpeningHours {
+public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> holidays, Set<LocalDate> workdays)
+        implements OpeningHours {
 
     /** How far ahead to search for the next opening. */
     private static final int DAYS_AHEAD = 30;

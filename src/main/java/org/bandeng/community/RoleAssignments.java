@@ -109,7 +109,8 @@ public final class RoleAssignments {
     /** Returns those who can be notified and have a title at a place, on duty or not. */
     public Stream<StaffId> holdersAt(String title, Reach reach, @Nullable Place place, PlaceDirectory directory) {
         return roles(title)
-                .filter(post -> post.holder().isReachable() && distance(post, reach, place, directory).isPresent())
+                .filter(post -> post.holder().isReachable()
+                        && distance(post, reach, place, directory).isPresent())
                 .map(post -> post.holder().id());
     }
 
@@ -200,7 +201,8 @@ public final class RoleAssignments {
     }
 
     private boolean isOnDuty(AreaRole role, BusinessCalendar office, LocalDateTime now) {
-        return DutyDays.isOnDuty(role.duty(), office, now) && !leaves.isAway(role.holder().id(), now.toLocalDate());
+        return DutyDays.isOnDuty(role.duty(), office, now)
+                && !leaves.isAway(role.holder().id(), now.toLocalDate());
     }
 
     private Stream<AreaRole> roles(String role) {

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 import org.bandeng.community.BusinessCalendar.Hours;
 
 /** The times at which the office is open, or one of certain people is on duty. */
-public record StaffedHours(BusinessCalendar office, RoleAssignments roles, Set<StaffId> people) implements OpeningHours {
+public record StaffedHours(BusinessCalendar office, RoleAssignments roles, Set<StaffId> people)
+        implements OpeningHours {
 
     /** Calendars write the end of the day as 23:59, with or without seconds. */
     private static final LocalTime LAST_MINUTE = LocalTime.of(23, 59);
@@ -29,7 +30,8 @@ public record StaffedHours(BusinessCalendar office, RoleAssignments roles, Set<S
 
     /** Returns every time of day at which somebody may come or go. */
     private Stream<LocalTime> changes() {
-        Stream<BusinessCalendar> duties = people.stream().flatMap(each -> roles.of(each).stream()).map(AreaRole::duty);
+        Stream<BusinessCalendar> duties =
+                people.stream().flatMap(each -> roles.of(each).stream()).map(AreaRole::duty);
         return Stream.concat(duties, Stream.of(office))
                 .flatMap(calendar -> calendar.week().values().stream())
                 .flatMap(List::stream)
@@ -38,6 +40,8 @@ public record StaffedHours(BusinessCalendar office, RoleAssignments roles, Set<S
     }
 
     private boolean isStaffed(LocalDateTime time) {
-        return !office.hasHours() || office.isOpen(time) || people.stream().anyMatch(each -> roles.isOnDuty(each, office, time));
+        return !office.hasHours()
+                || office.isOpen(time)
+                || people.stream().anyMatch(each -> roles.isOnDuty(each, office, time));
     }
 }

@@ -84,7 +84,8 @@ public class StaffReplyService {
     }
 
     /** Adds what a template needs, so that the reply also reaches a resident who has not written for 48 hours. */
-    private Mono<Map<String, String>> withTicket(Map<String, String> own, ResidentId resident, @Nullable Long ticketId) {
+    private Mono<Map<String, String>> withTicket(
+            Map<String, String> own, ResidentId resident, @Nullable Long ticketId) {
         return Mono.justOrEmpty(ticketId)
                 .flatMap(id -> tickets.find(new TicketId(id)))
                 .zipWhen(ticket -> places.directory(), (ticket, directory) -> {

@@ -51,8 +51,7 @@ public record ExactTicketCommands(Situation situation, Message message) {
                 .<Command>map(ticket -> new FollowUpCommand.Withdraw(ticket, message.words()))
                 .toList();
         if (open.isEmpty()) {
-            return unfollowing(named, command)
-                    .or(() -> tooLate(own, command).filter(status -> !named.isEmpty()));
+            return unfollowing(named, command).or(() -> tooLate(own, command).filter(status -> !named.isEmpty()));
         }
         // Without a number, the command may mean the report that is being taken.
         if (named.isEmpty() && hasDialog()) {
@@ -74,7 +73,8 @@ public record ExactTicketCommands(Situation situation, Message message) {
     private Optional<Interpretation> unfollowing(String named, String command) {
         return Optional.of(situation.reported().stream()
                         .filter(ticket -> ticket.isOpen() && !ticket.urgent())
-                        .filter(ticket -> named.isEmpty() ? !hasDialog() : ticket.number().equals(named))
+                        .filter(ticket ->
+                                named.isEmpty() ? !hasDialog() : ticket.number().equals(named))
                         .toList())
                 .filter(followed -> followed.size() == 1 && situation.texts().isListed("withdraw", command))
                 .map(followed -> Interpretation.exact(new FollowUpCommand.Withdraw(followed.get(0), message.words())));

@@ -107,7 +107,8 @@ class DeliveryQueue {
     private Flux<PendingMessage> claim(String statement, int limit) {
         return Flux.defer(() -> {
                     Instant now = clock.instant();
-                    Instant today = LocalDate.now(clock).atStartOfDay(clock.getZone()).toInstant();
+                    Instant today =
+                            LocalDate.now(clock).atStartOfDay(clock.getZone()).toInstant();
                     return sql.query(Row.class, statement, now, limit, now.plus(LEASE), today);
                 })
                 .map(row -> row.toMessage(json));
@@ -191,7 +192,7 @@ class DeliveryQueue {
             boolean urgent,
             boolean unasked,
             boolean waited,
- boolean late) {
+            boolean late) {
 
         PendingMessage toMessage(JsonMapper json) {
             Priority ordinary = reserve > 0 ? Priority.LOW : Priority.NORMAL;
@@ -210,8 +211,8 @@ class DeliveryQueue {
                     attempts,
                     urgent ? Priority.URGENT : ordinary,
                     unasked,
- waited,
- late);
+                    waited,
+                    late);
         }
     }
 }

@@ -170,8 +170,8 @@ public class HeldMessages {
                     1,
                     Priority.NORMAL,
                     unasked,
- true,
- true);
+                    true,
+                    true);
         }
     }
 }

@@ -49,7 +49,11 @@ class MessageSender {
 
     /** Never fails. If the database is lost, the lease ends and the message is recovered. */
     Mono<Void> send(PendingMessage message) {
-        return Mono.defer(() -> lateMessages.check(message).map(promises::withLimit).flatMap(staffMessages::withLink).timeout(STORE_TIMEOUT))
+        return Mono.defer(() -> lateMessages
+                        .check(message)
+                        .map(promises::withLimit)
+                        .flatMap(staffMessages::withLink)
+                        .timeout(STORE_TIMEOUT))
                 .flatMap(this::tryAllRoutes)
                 .flatMap(result ->
                         needsUrgentCall(message, result) ? sendUrgentCall(message, result) : Mono.just(result))
@@ -138,7 +142,8 @@ class MessageSender {
         if (outcome instanceof Outcome.Failed) {
             // A template that does not fit is no reason to give up what staff have written.
             boolean waits = message.isStaffReply() && isTemplate(open.routes().get(0));
-            return tryRoutes(message, open.withoutFirst(open.otherwise().refine(waits ? Status.HELD : Status.FAILED, problem)));
+            return tryRoutes(
+                    message, open.withoutFirst(open.otherwise().refine(waits ? Status.HELD : Status.FAILED, problem)));
         }
         if (outcome instanceof Outcome.MenuRefused) {
             return tryAsText(message, open);
@@ -150,8 +155,11 @@ class MessageSender {
 
     /** A template has no room for a reply's words. They follow if they are important, or if no link leads to them. */
     private static SendResult afterSuccess(PendingMessage message, DeliveryRoute route) {
-        return message.isStaffReply() && isTemplate(route) && (message.important() || !message.facts().containsKey("page"))
-                ? SendResult.of(Status.HELD, "a template message has announced it, and its words wait for the next contact")
+        return message.isStaffReply()
+                        && isTemplate(route)
+                        && (message.important() || !message.facts().containsKey("page"))
+                ? SendResult.of(
+                        Status.HELD, "a template message has announced it, and its words wait for the next contact")
                 : SendResult.of(Status.SENT, "");
     }
 

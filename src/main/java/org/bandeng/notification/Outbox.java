@@ -288,11 +288,8 @@ public class Outbox {
 
     /** Counts the messages that have not arrived, by status. An invitation that waits for a contact is no fault, nor is an outdated notice. */
     public Flux<StatusCount> countUnsent() {
-        return sql.query(
-                StatusCount.class,
-                """
+        return sql.query(StatusCount.class, """
                 select status, count(*) from delivery
-                where status <> 'sent' and not (unasked and status = 'held') and problem is distinct from $1 group by status""",
-                OUTDATED);
+                where status <> 'sent' and not (unasked and status = 'held') and problem is distinct from $1 group by status""", OUTDATED);
     }
 }

@@ -83,9 +83,9 @@ public record PendingMessage(
                 "",
                 1,
                 Priority.URGENT,
- false,
- false,
- false);
+                false,
+                false,
+                false);
     }
 
     /** Reads the tappable answers as the database has them. */

@@ -41,14 +41,15 @@ class RouteSelector {
                 .flatMap(busy -> busy
                         ? Mono.just(new OpenRoutes(
                                 List.of(), held("it waits until the resident's own matter is dealt with")))
-                        : messageQuota.statusOf(message.resident()).flatMap(quota -> reserves.of(message, quota).map(reserve -> open(message, quota, reserve))));
+                        : messageQuota.statusOf(message.resident()).flatMap(quota -> reserves.of(message, quota)
+                                .map(reserve -> open(message, quota, reserve))));
     }
 
     /** Returns whether the notice of an urgent message has no template message that could carry it. */
     boolean lacksTemplate(PendingMessage message) {
         return message.media() == null
                 && (!fitsTemplates(message)
- || templates.routesFor(message.notice()).stream().noneMatch(RouteSelector::isTemplate));
+                        || templates.routesFor(message.notice()).stream().noneMatch(RouteSelector::isTemplate));
     }
 
     private Mono<Boolean> wouldInterrupt(PendingMessage message) {
@@ -67,9 +68,7 @@ class RouteSelector {
         QuotaStatus usable = message.urgent() ? quota.withoutRefusals() : quota;
         boolean onlyTemplates = message.notice().equals(NoticeTemplates.URGENT);
         return new OpenRoutes(
-                usable.open(
-                        declared,
-                        onlyTemplates ? Integer.MAX_VALUE : reserve),
+                usable.open(declared, onlyTemplates ? Integer.MAX_VALUE : reserve),
                 held(message.unasked() ? "it waits for the resident's next contact" : quota.whyClosed()));
     }
 

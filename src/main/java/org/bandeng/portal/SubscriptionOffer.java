@@ -31,8 +31,9 @@ public class SubscriptionOffer implements ChatFeature {
     @Override
     public List<ChatCommand> commands() {
         // Only the words of the notice "subscribe-words" run it.
-        return List.of(
-                ChatCommand.exact("subscribe", text -> Optional.empty(), (arguments, context) -> optOuts.remove(context.sender()).thenReturn(reply())));
+        return List.of(ChatCommand.exact(
+                "subscribe", text -> Optional.empty(), (arguments, context) -> optOuts.remove(context.sender())
+                        .thenReturn(reply())));
     }
 
     private Notice reply() {

@@ -36,9 +36,8 @@ public class MergedTickets {
     /** Returns the duplicate, which goes on as before. */
     Mono<Ticket> unmerge(TicketNumber number, Actor who) {
         return service.lockAndLoad(number).flatMap(merged -> service.takeBack(merged, TicketAction.UNMERGE, who)
-                .delayUntil(restored -> targetOf(merged)
-                        .expand(this::targetOf)
-                        .concatMap(target -> takeOut(merged, target, who))));
+                .delayUntil(restored ->
+                        targetOf(merged).expand(this::targetOf).concatMap(target -> takeOut(merged, target, who))));
     }
 
     /** The target may have been merged in turn, and has then passed its followers on. */
@@ -62,10 +61,12 @@ public class MergedTickets {
     /** What the duplicate's reporters have sent since the merge was about their own report. */
     private Mono<Void> returnMessages(Ticket merged, Ticket target) {
         return tickets.reportersOf(merged)
-                .filterWhen(resident -> tickets.isReporterOrFollower(target, resident).map(stays -> !stays))
+                .filterWhen(resident ->
+                        tickets.isReporterOrFollower(target, resident).map(stays -> !stays))
                 .collectList()
                 .flatMapIterable(gone -> gone)
-                .concatMap(resident -> attachments.move(resident, target.id().value(), merged.id().value()))
+                .concatMap(resident -> attachments.move(
+                        resident, target.id().value(), merged.id().value()))
                 .then();
     }
 

@@ -121,7 +121,7 @@ class Reassignments {
                 .zipWith(
                         areaRoles.assignments(),
                         (directory, assignments) -> new AssignmentPolicy(
-deadlines(),
+                                deadlines(),
                                 directory,
                                 assignments,
                                 community.office(),

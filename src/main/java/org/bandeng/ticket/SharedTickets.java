@@ -70,7 +70,8 @@ public class SharedTickets {
                         .flatMapIterable(own -> own)
                         .concatMap(own -> merges.unmerge(own.number(), Actor.SYSTEM))
                         .concatMap(own -> raiseTo(shared, own))
-                        .then(Mono.defer(() -> store.removeAllFollowers(shared.id()).collectList()))
+                        .then(Mono.defer(
+                                () -> store.removeAllFollowers(shared.id()).collectList()))
                         .filter(joined -> !joined.isEmpty())
                         .flatMap(joined -> openFor(joined, shared))
                         .then(Mono.defer(() -> service.lockAndLoad(shared.number()))))
@@ -107,7 +108,8 @@ public class SharedTickets {
                         directory.nameOf(shared.place()),
                         shared.urgent()))
                 .zipWith(reassignments.loadAssignmentPolicy().map(policy -> sameAssignee(shared, policy)))
-                .flatMap(next -> store.insert(next.getT1(), shared.labels().priority(), next.getT2(), true, service.now()))
+                .flatMap(next ->
+                        store.insert(next.getT1(), shared.labels().priority(), next.getT2(), true, service.now()))
                 .delayUntil(opened -> store.link(shared.id(), opened.id(), service.now()))
                 .delayUntil(opened -> Flux.fromIterable(followers).concatMap(each -> bring(each, opened)))
                 .delayUntil(this::recordOpening)

@@ -85,7 +85,9 @@ public class TicketCorrections {
 
     /** A first place moves nobody's report, and neither does another floor or door of the same place. */
     private static boolean moves(Ticket ticket, @Nullable PlaceId to) {
-        return ticket.place() == null ? !ticket.placeText().isEmpty() : !ticket.place().equals(to);
+        return ticket.place() == null
+                ? !ticket.placeText().isEmpty()
+                : !ticket.place().equals(to);
     }
 
     /**

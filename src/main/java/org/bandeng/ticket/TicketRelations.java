@@ -81,9 +81,10 @@ public class TicketRelations {
                 .flatMap(target -> ticketService
                         .lockAndLoad(number)
                         .filter(mergeable)
-                        .flatMap(duplicate -> duplicate.comingVisit(ticketService.now()).isPresent()
-                                ? mergeOwn(target, duplicate)
-                                : mergeOwn(duplicate, target)));
+                        .flatMap(duplicate ->
+                                duplicate.comingVisit(ticketService.now()).isPresent()
+                                        ? mergeOwn(target, duplicate)
+                                        : mergeOwn(duplicate, target)));
     }
 
     /** Followers come along only to the same kind of problem at the same place. */
@@ -91,7 +92,8 @@ public class TicketRelations {
         if (duplicate.comingVisit(ticketService.now()).isPresent()) {
             return Mono.empty();
         }
-        boolean same = duplicate.category().equals(target.category()) && Objects.equals(duplicate.place(), target.place());
+        boolean same =
+                duplicate.category().equals(target.category()) && Objects.equals(duplicate.place(), target.place());
         return (same ? Mono.just(duplicate) : shared.releaseFollowers(duplicate))
                 .flatMap(own -> merges.merge(own, target, Actor.RESIDENT).flatMap(kept -> takeOver(kept, own)));
     }

@@ -171,7 +171,9 @@ public class TicketRepository {
 
     /** Returns the open tickets that lie with an office, the most pressing first. */
     Flux<Ticket> unassigned() {
-        return sql.query(Ticket.class, "select " + COLUMNS + "from ticket where assignee_id is null and open order by due_at, id");
+        return sql.query(
+                Ticket.class,
+                "select " + COLUMNS + "from ticket where assignee_id is null and open order by due_at, id");
     }
 
     /** Returns up to nine of a staff member's own tickets that they acted on since the given time, latest first. */

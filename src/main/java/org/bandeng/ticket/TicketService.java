@@ -166,7 +166,8 @@ public class TicketService {
 
     /** Takes a resolution back. Fails like {@link #change(TicketNumber, int, TicketCommand)}. */
     public Mono<Ticket> undoResolution(TicketNumber number, int version, StaffId staff) {
-        return changeIfVersionMatches(number, version, ticket -> takeBack(ticket, TicketAction.REOPEN, Actor.staff(staff)));
+        return changeIfVersionMatches(
+                number, version, ticket -> takeBack(ticket, TicketAction.REOPEN, Actor.staff(staff)));
     }
 
     /**
@@ -242,7 +243,7 @@ public class TicketService {
                 .map(assignmentPolicy -> new Outlook(
                         ticket,
                         assignmentPolicy.above(ticket).map(Assignment::office).orElse(""),
-assignmentPolicy.aboveByHand(ticket).isPresent(),
+                        assignmentPolicy.aboveByHand(ticket).isPresent(),
                         assignmentPolicy.candidates(ticket),
                         assignmentPolicy.now()));
     }
@@ -254,7 +255,8 @@ assignmentPolicy.aboveByHand(ticket).isPresent(),
      * @param escalatable whether a person can pass it up
      * @param people the possible assignees for its place, nearest first
      */
-    public record Outlook(Ticket ticket, String officeAbove, boolean escalatable, List<StaffMember> people, Instant now) {
+    public record Outlook(
+            Ticket ticket, String officeAbove, boolean escalatable, List<StaffMember> people, Instant now) {
         public Outlook {
             people = List.copyOf(people);
         }
@@ -395,7 +397,9 @@ assignmentPolicy.aboveByHand(ticket).isPresent(),
     }
 
     private Mono<Ticket> write(Ticket ticket, TicketCommand ticketCommand) {
-        return reassignments.deadlinesFor(ticket).map(deadlines -> new Lifecycle(deadlines).apply(ticket, ticketCommand, now()))
+        return reassignments
+                .deadlinesFor(ticket)
+                .map(deadlines -> new Lifecycle(deadlines).apply(ticket, ticketCommand, now()))
                 .flatMap(next -> save(next, ticketCommand));
     }
 

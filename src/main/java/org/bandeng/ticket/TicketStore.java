@@ -122,10 +122,12 @@ class TicketStore {
      * @param dispatched whether it is stored as its second version at once, which saves writing the row and its indexes twice
      */
     Mono<Ticket> insert(NewTicket ticket, Assignment assignment, boolean dispatched, Instant now) {
-        return insert(ticket, ticket.today() ? Labels.Priority.TODAY : Labels.Priority.NORMAL, assignment, dispatched, now);
+        return insert(
+                ticket, ticket.today() ? Labels.Priority.TODAY : Labels.Priority.NORMAL, assignment, dispatched, now);
     }
 
-    Mono<Ticket> insert(NewTicket ticket, Labels.Priority priority, Assignment assignment, boolean dispatched, Instant now) {
+    Mono<Ticket> insert(
+            NewTicket ticket, Labels.Priority priority, Assignment assignment, boolean dispatched, Instant now) {
         return sql.read(RESERVE, new Reservation(reservations.incrementAndGet()))
                 .single()
                 .map(serials -> new Ticket(
@@ -174,11 +176,14 @@ class TicketStore {
 
     /** Notes which of a duplicate's plates, bays and chargers are new to the ticket that stays. */
     Mono<Void> addMergedParking(Ticket target, Ticket duplicate) {
-        List<String> brought = duplicate.parking().without(target.parking().values()).values();
+        List<String> brought =
+                duplicate.parking().without(target.parking().values()).values();
         return brought.isEmpty()
                 ? Mono.empty()
                 : sql.execute(
-                        "update ticket set merged_parking = merged_parking || $2::text[] where id = $1", target.id(), brought);
+                        "update ticket set merged_parking = merged_parking || $2::text[] where id = $1",
+                        target.id(),
+                        brought);
     }
 
     /** Returns the plates, bays and chargers that a ticket has only from merges. */

@@ -100,10 +100,11 @@ public class ApiCircuitBreaker {
     public Mono<String> lastRefusal() {
         return isBlocked(WeChatApi.CUSTOM_SEND, "")
                 .filter(blocked -> blocked || refusingMessages.get())
-                .flatMap(blocked ->
-                        redis.<String, String>opsForHash().multiGet(redisKey("problems"), List.of("all", WeChatApi.CUSTOM_SEND)))
+                .flatMap(blocked -> redis.<String, String>opsForHash()
+                        .multiGet(redisKey("problems"), List.of("all", WeChatApi.CUSTOM_SEND)))
                 // Each begins with its time.
-                .flatMap(lines -> Mono.justOrEmpty(lines.stream().filter(Objects::nonNull).max(Comparator.naturalOrder())));
+                .flatMap(lines ->
+                        Mono.justOrEmpty(lines.stream().filter(Objects::nonNull).max(Comparator.naturalOrder())));
     }
 
     /** Learns of the blocks that other instances have set. */
@@ -182,7 +183,8 @@ public class ApiCircuitBreaker {
 
     private Mono<Void> block(String what, WeChatException problem, Duration how) {
         log.error("WeChat is closed for {} for {}", what, how, problem);
-        refusingMessages.compareAndSet(false, !problem.lacksRight() && (what.equals("all") || what.equals(WeChatApi.CUSTOM_SEND)));
+        refusingMessages.compareAndSet(
+                false, !problem.lacksRight() && (what.equals("all") || what.equals(WeChatApi.CUSTOM_SEND)));
         return redis.opsForValue()
                 .set(blockKey(what), String.valueOf(problem.getMessage()), how)
                 .doOnNext(stored -> open.clear())

@@ -55,8 +55,7 @@ class BlockedCarIT extends StaffedOffice {
         TicketNumber number = driver.reports("映月苑2栋楼下宁A70321堵着我的车出不去");
         push(guard.chat(), "请车主挪车 " + number);
 
-        assertThat(worker("朱师傅", "保安", "映月苑", 2).chat().says("请车主挪车 " + number))
-                .contains("您手上那一单");
+        assertThat(worker("朱师傅", "保安", "映月苑", 2).chat().says("请车主挪车 " + number)).contains("您手上那一单");
         assertThat(guard.chat().says("请车主挪车 " + number)).contains("正在给 宁A70321 的车主发微信");
         push(owner, "尾号 321");
         push(driver, "给车主发了微信");
@@ -85,8 +84,7 @@ class BlockedCarIT extends StaffedOffice {
     void aBlockedCarIsDueWithinTheHour() throws Exception {
         generate("枕流苑", "buildings=6", "units=1");
         worker("熊师傅", "保安", "枕流苑", 1);
-        List<String> reports =
-                List.of("有车堵着我的车出不去", "麻烦叫宁B12345挪下车", "帮我联系一下车主挪车", "我的车位被人占了", "我车被别人的车挡了 急着走");
+        List<String> reports = List.of("有车堵着我的车出不去", "麻烦叫宁B12345挪下车", "帮我联系一下车主挪车", "我的车位被人占了", "我车被别人的车挡了 急着走");
 
         for (int at = 0; at < reports.size(); at++) {
             Ticket ticket = ticket(TestResident.of(program).reports("枕流苑" + (at + 1) + "号楼楼下，" + reports.get(at)));

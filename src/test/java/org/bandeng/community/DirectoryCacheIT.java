@@ -28,7 +28,8 @@ class DirectoryCacheIT {
 
     private final Sql sql = new Sql(DatabaseClient.create(connections));
     private final DirectoryCache cache = new DirectoryCache(sql);
-    private final StaffRepository staff = new StaffRepository(sql, program.bean(Secrets.class), TestTime.CLOCK, cache, new LeaveRepository(sql, cache, TestTime.CLOCK));
+    private final StaffRepository staff = new StaffRepository(
+            sql, program.bean(Secrets.class), TestTime.CLOCK, cache, new LeaveRepository(sql, cache, TestTime.CLOCK));
     private final TransactionalOperator transaction =
             TransactionalOperator.create(new R2dbcTransactionManager(connections));
     private final StaffId wu = staff.add("wu" + System.nanoTime(), "吴敏", StaffMember.Role.VIEWER, "{noop}x")

@@ -1,5 +1,8 @@
 package org.bandeng.sandbox;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,9 +43,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-
 
 /** People know only what was delivered. No answer is taken for a question that did not arrive, and nothing outdated arrives. */
 class DeliveredKnowledgeIT {
@@ -147,14 +147,17 @@ class DeliveredKnowledgeIT {
         reports(AccountKind.VERIFIED_SERVICE);
         program.bean(Faults.class).set(Set.of(Fault.BUSY));
         announces("今晚消杀");
-        await().atMost(PATIENCE).until(() -> program.rows("select 1 from broadcast").isEmpty());
+        await().atMost(PATIENCE)
+                .until(() -> program.rows("select 1 from broadcast").isEmpty());
         settles();
 
         program.rows("update delivery set expires_at = due_at - interval '1 hour' where unasked");
         program.bean(Faults.class).set(Set.of());
         wangFang.writes(number, "师傅下午过去");
 
-        await().atMost(PATIENCE).until(() -> program.rows("select 1 from delivery where unasked and status in ('pending', 'sending')").isEmpty());
+        await().atMost(PATIENCE)
+                .until(() -> program.rows("select 1 from delivery where unasked and status in ('pending', 'sending')")
+                        .isEmpty());
         assertThat(hears(zhou, "师傅下午过去")).doesNotContain("今晚消杀");
     }
 
@@ -182,7 +185,8 @@ class DeliveredKnowledgeIT {
         wangFang.resolves(number, "换了灯泡");
         wangFang.does(TicketAction.REOPEN, number, "");
         settles();
-        program.rows("update delivery set status = 'failed' where message_id in (select id from message where notice = 'reopened')");
+        program.rows(
+                "update delivery set status = 'failed' where message_id in (select id from message where notice = 'reopened')");
 
         assertThat(says(zhou, "消息")).containsOnlyOnce("现在是：已派单").doesNotContain("换了灯泡");
     }
@@ -235,7 +239,8 @@ class DeliveredKnowledgeIT {
             announces("第" + i + "次消杀" + silent);
             wangFang.shows(number, FakeWeChat.JPEG);
         }
-        await().atMost(PATIENCE).until(() -> program.rows("select 1 from broadcast").isEmpty());
+        await().atMost(PATIENCE)
+                .until(() -> program.rows("select 1 from broadcast").isEmpty());
         settles();
         wangFang.does(TicketAction.ACCEPT, number, "");
         settles();
@@ -257,7 +262,9 @@ class DeliveredKnowledgeIT {
 
         assertThat(page("/inbox")).contains("40164", "API IP 白名单");
         assertThat(page("/inbox/tickets/" + number)).contains("微信现在不收我们的消息").doesNotContain("能直接送到");
-        browser.resize(Browser.DESKTOP).go(program.address() + "/inbox/tickets/" + number).logIn("admin");
+        browser.resize(Browser.DESKTOP)
+                .go(program.address() + "/inbox/tickets/" + number)
+                .logIn("admin");
         browser.awaitWords("#refused-wechat", "白名单");
         browser.photograph("refused-desktop");
         browser.resize(Browser.PHONE).go(program.address() + "/inbox").awaitWords("#nobody-alerted", "不一定能提醒到手机");
@@ -278,7 +285,8 @@ class DeliveredKnowledgeIT {
 
         assertThat(says(zhou, stop)).contains("不再发给您", "您自己报的事", "恢复通知");
         announces("周六义诊");
-        await().atMost(PATIENCE).until(() -> program.rows("select 1 from broadcast").isEmpty());
+        await().atMost(PATIENCE)
+                .until(() -> program.rows("select 1 from broadcast").isEmpty());
         wangFang.writes(number, "师傅下午过去");
 
         assertThat(hears(zhou, "师傅下午过去")).doesNotContain("周六义诊");
@@ -333,11 +341,9 @@ class DeliveredKnowledgeIT {
 
     /** Waits until the relay has tried every message that does not wait behind another. */
     private static void settles() {
-        await().atMost(PATIENCE).until(() -> program.rows(
-                        """
+        await().atMost(PATIENCE).until(() -> program.rows("""
                 select 1 from delivery d where status = 'sending' or status = 'pending' and not exists (
-                    select 1 from delivery where resident_id = d.resident_id and status = 'pending' and problem is not null)""")
-                .isEmpty());
+                    select 1 from delivery where resident_id = d.resident_id and status = 'pending' and problem is not null)""").isEmpty());
     }
 
     private static Phone newPhone() {

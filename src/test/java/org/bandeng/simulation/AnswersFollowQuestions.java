@@ -34,7 +34,8 @@ final class AnswersFollowQuestions implements Invariant {
         }
     }
 
-    private record Asked(long ticket, Question question, @Nullable Person person) {}
+    private record Asked(
+            long ticket, Question question, @Nullable Person person) {}
 
     @Override
     public void check(Outcome outcome, Consumer<Violation> violations) {
@@ -43,7 +44,8 @@ final class AnswersFollowQuestions implements Invariant {
                 if (outcome.step().kind().startsWith("type-")
                         && outcome.had(ticket, question.answers)
                         && !arrived.contains(new Asked(ticket.id(), question, outcome.actor()))) {
-                    violations.accept(outcome.violation("a question that did not arrive is answered", ticket, outcome.turns()));
+                    violations.accept(
+                            outcome.violation("a question that did not arrive is answered", ticket, outcome.turns()));
                 }
                 if (outcome.had(ticket, question.renewals)) {
                     arrived.removeIf(each -> each.ticket == ticket.id() && each.question == question);

@@ -23,7 +23,8 @@ final class AssigneeSteps {
     private static List<StepKind> inChat() {
         return List.of(
                 own("accept", 8, TicketState::isOffered, "accept").does(move -> command(move, "接单", "")),
-                own("type-choice", 3, TicketState::isOffered, "").does(move -> !move.says("1").isEmpty()),
+                own("type-choice", 3, TicketState::isOffered, "")
+                        .does(move -> !move.says("1").isEmpty()),
                 own("tap-accept", 6, TicketState::isOffered, "accept")
                         .does(move -> move.tapsOffered("work:accept", "接单")),
                 StepKind.of("colleague-accepts", 4)
@@ -79,9 +80,14 @@ final class AssigneeSteps {
     }
 
     private static boolean takesLeave(Move move) {
-        LocalDateTime back = move.town().now().toLocalDate().plusDays(Long.parseLong(move.value())).atStartOfDay();
+        LocalDateTime back = move.town()
+                .now()
+                .toLocalDate()
+                .plusDays(Long.parseLong(move.value()))
+                .atStartOfDay();
         move.town().grantsLeave(move.actor(), back);
-        return !move.says("请假 %d月%d日".formatted(back.getMonthValue(), back.getDayOfMonth())).isEmpty();
+        return !move.says("请假 %d月%d日".formatted(back.getMonthValue(), back.getDayOfMonth()))
+                .isEmpty();
     }
 
     private static StepKind own(String name, int weight, Predicate<TicketState> suits, String event) {

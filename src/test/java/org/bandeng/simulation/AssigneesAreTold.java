@@ -29,9 +29,9 @@ final class AssigneesAreTold implements Invariant {
                     BiConsumer<String, String> differs = (what, detail) -> violations.accept(
                             outcome.violation("the assignee is not told the " + what, ticket, person + " " + detail));
                     if (outcome.awaits(person, ticket)) {
- continue;
- }
- if (has) {
+                        continue;
+                    }
+                    if (has) {
                         compare(belief, person, ticket, outcome.now(), differs);
                     } else if (known.remove(person).assignee != null) {
                         differs.accept("end of the job", belief.describe("that it is theirs", ticket.status()));
@@ -43,10 +43,10 @@ final class AssigneesAreTold implements Invariant {
 
     private static void update(Belief belief, Person person, boolean has, TicketState ticket, Outcome outcome) {
         for (Arrival arrival : outcome.told(person, ticket)) {
- if (arrival.template()) {
- sees(belief, has ? person : null, ticket);
- }
- Wording wording = arrival.wording();
+            if (arrival.template()) {
+                sees(belief, has ? person : null, ticket);
+            }
+            Wording wording = arrival.wording();
             belief.read(wording, ticket, ticket.place());
             if (wording.releasesAssignee()) {
                 belief.assignee = null;
@@ -61,7 +61,7 @@ final class AssigneesAreTold implements Invariant {
 
     private static void sees(Belief belief, @Nullable Person assignee, TicketState ticket) {
         belief.looksUp(ticket, ticket.place());
- belief.assignee = assignee;
+        belief.assignee = assignee;
     }
 
     private static void compare(

@@ -1,6 +1,5 @@
 package org.bandeng.simulation;
 
-import java.util.function.Predicate;
 import java.time.LocalDateTime;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -81,7 +81,8 @@ final class DeadlinesFollowTheRules implements Invariant {
 
     private Set<LocalDateTime> possibleLimits(TicketState ticket, Outcome outcome) {
         LocalDateTime now = outcome.now();
-        Predicate<LocalDateTime> counts = time -> ticket.urgent() || (ticket.today() ? outcome.town().isStaffed(ticket, time) : OfficeHours.isOpen(time));
+        Predicate<LocalDateTime> counts = time ->
+                ticket.urgent() || (ticket.today() ? outcome.town().isStaffed(ticket, time) : OfficeHours.isOpen(time));
         Set<LocalDateTime> possible = new HashSet<>(limits.getOrDefault(ticket.id(), Set.of()));
         boolean paused = List.of("resident", "parts").contains(ticket.waitsFor());
         if (paused) {
@@ -119,14 +120,18 @@ final class DeadlinesFollowTheRules implements Invariant {
     }
 
     /** The limit of a matter for today runs by the clock, but ends while somebody works and leaves them up to four hours. */
-    private static LocalDateTime end(LocalDateTime now, long minutes, TicketState ticket, Predicate<LocalDateTime> counts) {
+    private static LocalDateTime end(
+            LocalDateTime now, long minutes, TicketState ticket, Predicate<LocalDateTime> counts) {
         long worked = ticket.today()
-                ? Math.max(Math.min(minutes, HOURS_AFTER_VISIT * 60L), OfficeHours.minutesBetween(now, now.plusMinutes(minutes), counts))
+                ? Math.max(
+                        Math.min(minutes, HOURS_AFTER_VISIT * 60L),
+                        OfficeHours.minutesBetween(now, now.plusMinutes(minutes), counts))
                 : minutes;
         return OfficeHours.after(now, worked, counts);
     }
 
-    private long minutesLeft(LocalDateTime since, LocalDateTime limit, TicketState ticket, Predicate<LocalDateTime> counts) {
+    private long minutesLeft(
+            LocalDateTime since, LocalDateTime limit, TicketState ticket, Predicate<LocalDateTime> counts) {
         return (ticket.visit() != null || pausedWithVisit.contains(ticket.id())) && !limit.isAfter(since)
                 ? HOURS_AFTER_VISIT * 60L
                 : OfficeHours.minutesBetween(since, limit, counts);

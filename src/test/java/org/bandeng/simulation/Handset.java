@@ -64,7 +64,8 @@ final class Handset {
         unread.clear();
         phone.lines().stream()
                 .filter(read::add)
-                .forEach(line -> arrived.addAll(Arrival.split(line.text(), line.from().equals("template"), LocalDateTime.now(clock))));
+                .forEach(line -> arrived.addAll(
+                        Arrival.split(line.text(), line.from().equals("template"), LocalDateTime.now(clock))));
         return arrived;
     }
 

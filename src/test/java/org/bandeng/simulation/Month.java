@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /** One run from the first morning. It takes steps, and checks all invariants after each. */
 final class Month {
 
-    static final Map<String, StepKind> KINDS = Stream.of(ResidentSteps.all(), AssigneeSteps.all(), OfficeSteps.all(), WorldSteps.all())
+    static final Map<String, StepKind> KINDS = Stream.of(
+                    ResidentSteps.all(), AssigneeSteps.all(), OfficeSteps.all(), WorldSteps.all())
             .flatMap(List::stream)
             .collect(Collectors.toMap(StepKind::name, kind -> kind, (one, other) -> one, LinkedHashMap::new));
 
@@ -22,10 +23,10 @@ final class Month {
             new ResidentsAreTold(),
             new AssigneesAreTold(),
             new OutagesAreTold(),
-new NothingOutdatedArrives(),
-new AnswersFollowQuestions(),
-new SomebodyHasTheJob(),
-new ReportsAreKept(),
+            new NothingOutdatedArrives(),
+            new AnswersFollowQuestions(),
+            new SomebodyHasTheJob(),
+            new ReportsAreKept(),
             new TicketsAreLookedAfter(),
             new DeadlinesFollowTheRules(),
             new MessagesAreAnswered(),
@@ -107,7 +108,15 @@ new ReportsAreKept(),
             labels.put(subject, step.ticket());
         }
         return new Outcome(
-                town, step, actor, subject, before, tickets, records.newEvents(), new Traffic(records.newMessages(), arrived, late, waiting), town.turns());
+                town,
+                step,
+                actor,
+                subject,
+                before,
+                tickets,
+                records.newEvents(),
+                new Traffic(records.newMessages(), arrived, late, waiting),
+                town.turns());
     }
 
     private static @Nullable Person actor(Step step, @Nullable TicketState ticket) {
@@ -128,12 +137,18 @@ new ReportsAreKept(),
     private static String transcript(Outcome outcome) {
         return Stream.of(
                         Stream.of(outcome.now() + " " + Step.format(List.of(outcome.step())) + " "
-                                + outcome.tickets().stream().filter(ticket -> !outcome.eventsOf(ticket).isEmpty()).map(ticket -> ticket.number() + " " + outcome.eventsOf(ticket)).toList()),
+                                + outcome.tickets().stream()
+                                        .filter(ticket ->
+                                                !outcome.eventsOf(ticket).isEmpty())
+                                        .map(ticket -> ticket.number() + " " + outcome.eventsOf(ticket))
+                                        .toList()),
                         outcome.turns().stream().map(turn -> "    from " + turn.person() + ": " + turn.words()),
                         outcome.traffic().arrived().entrySet().stream().flatMap(phone -> phone.getValue().stream()
- .map(arrival -> line("to " + phone.getKey(), arrival.text()))),
- outcome.messages().stream().filter(outcome.traffic().waiting()::contains)
- .map(message -> line("waits for " + Objects.toString(message.to(), "the caller"), message.text())))
+                                .map(arrival -> line("to " + phone.getKey(), arrival.text()))),
+                        outcome.messages().stream()
+                                .filter(outcome.traffic().waiting()::contains)
+                                .map(message -> line(
+                                        "waits for " + Objects.toString(message.to(), "the caller"), message.text())))
                 .flatMap(lines -> lines)
                 .collect(Collectors.joining("\n", "", "\n"));
     }

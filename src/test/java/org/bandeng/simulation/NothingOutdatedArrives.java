@@ -15,7 +15,8 @@ final class NothingOutdatedArrives implements Invariant {
             Map<String, Boolean> faults = new LinkedHashMap<>();
             if (ticket != null && !message.notice().isEmpty()) {
                 Map<String, Boolean> before = outdated(message, outcome.former(ticket), outcome.now());
-                outdated(message, ticket, outcome.now()).forEach((what, wrong) -> faults.put(what, wrong && before.get(what)));
+                outdated(message, ticket, outcome.now())
+                        .forEach((what, wrong) -> faults.put(what, wrong && before.get(what)));
             }
             faults.put("an outage that is over", isOver(message, outcome));
             faults.forEach((what, wrong) -> {
@@ -34,13 +35,28 @@ final class NothingOutdatedArrives implements Invariant {
         Belief belief = new Belief();
         belief.read(wording, ticket, ticket.place());
         Map<String, Boolean> faults = new LinkedHashMap<>();
-        faults.put("an offer that is gone", wording.offersJob() && !(ticket.isOffered() && ticket.assignee() == message.to()));
+        faults.put(
+                "an offer that is gone",
+                wording.offersJob() && !(ticket.isOffered() && ticket.assignee() == message.to()));
         faults.put("a result that was taken back", wording.asksForRating() && ticket.isOpen());
         faults.put("a former place", belief.place != null && !ticket.place().startsWith(belief.place));
-        faults.put("a former visit", belief.visit != null && !(ticket.hasVisit() && belief.visit.equals(ticket.visit()) && ticket.visitEnd().isAfter(now)));
-        faults.put("a former proposal", wording.asksForVisit() && (ticket.proposal() == null || !wording.names(ticket.proposal())));
-        faults.put("a former time to accept", belief.acceptBy != null && !(ticket.isOffered() && belief.acceptBy.covers(ticket.due())));
-        faults.put("a former deadline", belief.deadline != null && !ticket.is("waiting") && !(ticket.isOpen() && belief.deadline.covers(ticket.deadline())));
+        faults.put(
+                "a former visit",
+                belief.visit != null
+                        && !(ticket.hasVisit()
+                                && belief.visit.equals(ticket.visit())
+                                && ticket.visitEnd().isAfter(now)));
+        faults.put(
+                "a former proposal",
+                wording.asksForVisit() && (ticket.proposal() == null || !wording.names(ticket.proposal())));
+        faults.put(
+                "a former time to accept",
+                belief.acceptBy != null && !(ticket.isOffered() && belief.acceptBy.covers(ticket.due())));
+        faults.put(
+                "a former deadline",
+                belief.deadline != null
+                        && !ticket.is("waiting")
+                        && !(ticket.isOpen() && belief.deadline.covers(ticket.deadline())));
         return faults;
     }
 

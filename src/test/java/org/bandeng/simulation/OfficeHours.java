@@ -1,17 +1,18 @@
 package org.bandeng.simulation;
 
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.Set;
-import java.time.LocalDate;
-import java.time.DayOfWeek;
-import java.time.LocalDateTime;
 import java.util.stream.Stream;
 
 /** Counts the shipped office hours minute by minute, which is slow but plainly right. */
 final class OfficeHours {
 
-    private static final Set<LocalDate> HOLIDAYS = Stream.concat(days("2026-09-25", 3), days("2026-10-01", 7)).collect(Collectors.toSet());
+    private static final Set<LocalDate> HOLIDAYS =
+            Stream.concat(days("2026-09-25", 3), days("2026-10-01", 7)).collect(Collectors.toSet());
     private static final LocalDate WORKING_SATURDAY = LocalDate.parse("2026-10-10");
 
     private OfficeHours() {}

@@ -1,10 +1,10 @@
 package org.bandeng.simulation;
 
-import java.util.stream.Stream;
 import java.time.LocalDateTime;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +67,8 @@ record Outcome(
     boolean awaits(@Nullable Person person, TicketState ticket) {
         return person != null
                 && traffic.waiting().stream()
-                        .anyMatch(message -> message.to() == person && !message.about(ticket).isEmpty());
+                        .anyMatch(message ->
+                                message.to() == person && !message.about(ticket).isEmpty());
     }
 
     boolean isToldOrAwaits(@Nullable Person person, TicketState ticket) {

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -98,7 +97,9 @@ final class Records {
     /** Returns those of the messages that have been sent by now, as they were sent. */
     List<SentMessage> sentOf(List<SentMessage> waiting) {
         Object ids = waiting.stream().mapToLong(SentMessage::id).toArray();
-        return waiting.isEmpty() ? List.of() : messages("d.status = 'sent' and d.channel in ('service', 'passive') and m.id = any(?)", ids);
+        return waiting.isEmpty()
+                ? List.of()
+                : messages("d.status = 'sent' and d.channel in ('service', 'passive') and m.id = any(?)", ids);
     }
 
     private List<SentMessage> messages(String condition, Object... values) {

@@ -17,11 +17,13 @@ final class ReportsAreKept implements Invariant {
         for (TicketState before : outcome.before().values()) {
             RESIDENTS.stream()
                     .filter(person -> before.isOpen() && before.isReportOf(person))
-                    .filter(person -> person != outcome.actor() && !outcome.town().isGone(person))
+                    .filter(person ->
+                            person != outcome.actor() && !outcome.town().isGone(person))
                     .forEach(person -> {
                         String loss = loss(before, person, merges, outcome);
                         if (!loss.isEmpty()) {
-                            violations.accept(outcome.violation("a report " + loss + " through somebody else", before, person));
+                            violations.accept(
+                                    outcome.violation("a report " + loss + " through somebody else", before, person));
                         }
                     });
         }
@@ -30,7 +32,8 @@ final class ReportsAreKept implements Invariant {
     private static String loss(TicketState before, Person person, boolean merges, Outcome outcome) {
         List<TicketState> successors = outcome.tickets().stream()
                 .filter(each -> each.isOpen() && each.isReportOf(person))
-                .filter(each -> each.id() == before.id() || !outcome.eventsOf(each).isEmpty())
+                .filter(each ->
+                        each.id() == before.id() || !outcome.eventsOf(each).isEmpty())
                 .toList();
         if (successors.isEmpty()) {
             return "ends";
@@ -42,6 +45,8 @@ final class ReportsAreKept implements Invariant {
             return successors.stream().anyMatch(each -> each.stairwell().equals(before.stairwell())) ? "" : "moves";
         }
         boolean hasVisit = before.reporter() == person && before.comingVisit(outcome.now()) != null;
-        return hasVisit && successors.stream().allMatch(each -> each.visit() == null && each.proposal() == null) ? "loses its visit" : "";
+        return hasVisit && successors.stream().allMatch(each -> each.visit() == null && each.proposal() == null)
+                ? "loses its visit"
+                : "";
     }
 }

@@ -1,8 +1,8 @@
 package org.bandeng.simulation;
 
-import java.util.Optional;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -17,7 +17,9 @@ final class ResidentSteps {
     private ResidentSteps() {}
 
     static List<StepKind> all() {
-        return Stream.of(reports(), visits(), followUps(), ofNeighbours(), typedAnswers()).flatMap(List::stream).toList();
+        return Stream.of(reports(), visits(), followUps(), ofNeighbours(), typedAnswers())
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static List<StepKind> reports() {
@@ -89,17 +91,27 @@ final class ResidentSteps {
     private static List<StepKind> ofNeighbours() {
         return List.of(
                 joined("neighbour-withdraws", 3).does(move -> answered(move.says("撤回 " + move.number()))),
-                joined("neighbour-corrects", 3).with(Move.STAIRWELLS).does(move -> writes(move, "地址说错了，是" + move.stairwell())),
-                own("withdraw-shared", 6, ResidentSteps::isShared, "").does(move -> answered(move.says("撤回 " + move.number()))),
-                own("correct-shared", 6, ResidentSteps::isShared, "").with(Move.STAIRWELLS).does(move -> writes(move, "说错了，是" + move.stairwell())));
+                joined("neighbour-corrects", 3)
+                        .with(Move.STAIRWELLS)
+                        .does(move -> writes(move, "地址说错了，是" + move.stairwell())),
+                own("withdraw-shared", 6, ResidentSteps::isShared, "")
+                        .does(move -> answered(move.says("撤回 " + move.number()))),
+                own("correct-shared", 6, ResidentSteps::isShared, "")
+                        .with(Move.STAIRWELLS)
+                        .does(move -> writes(move, "说错了，是" + move.stairwell())));
     }
 
     /** People also type these when they have not seen the question, because they mean something else. */
     private static List<StepKind> typedAnswers() {
         return List.of(
-                own("type-score", 10, ticket -> ticket.is("resolved"), "rate").with("5", "5", "2").does(move -> answered(move.says(move.value()))),
-                own("type-yes", 10, ResidentSteps::isAsked, "schedule/visit-agreed").does(move -> answered(move.says("可以"))),
-                StepKind.of("read-messages", 12).by(Person.codes(Person.Role.RESIDENT, Person.Role.STEWARD)).does(move -> answered(move.says("消息"))));
+                own("type-score", 10, ticket -> ticket.is("resolved"), "rate")
+                        .with("5", "5", "2")
+                        .does(move -> answered(move.says(move.value()))),
+                own("type-yes", 10, ResidentSteps::isAsked, "schedule/visit-agreed")
+                        .does(move -> answered(move.says("可以"))),
+                StepKind.of("read-messages", 12)
+                        .by(Person.codes(Person.Role.RESIDENT, Person.Role.STEWARD))
+                        .does(move -> answered(move.says("消息"))));
     }
 
     private static StepKind joined(String name, int weight) {
@@ -143,7 +155,8 @@ final class ResidentSteps {
     }
 
     private static boolean rates(Move move) {
-        Optional<String> choice = move.town().offeredChoice(move.actor(), move.ticket(), "rate:" + move.number() + ":" + move.value());
+        Optional<String> choice =
+                move.town().offeredChoice(move.actor(), move.ticket(), "rate:" + move.number() + ":" + move.value());
         String answer = choice.map(id -> move.taps(id, move.value())).orElse("");
         if (answer.contains("回复“没有”")) {
             move.says(move.value().equals("2") ? "三楼的还是不亮" : "没有");

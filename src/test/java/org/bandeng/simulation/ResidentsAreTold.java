@@ -37,11 +37,11 @@ final class ResidentsAreTold implements Invariant {
                 Belief belief = beliefs.computeIfAbsent(reader, key -> atFirst(person, ticket));
                 update(belief, person, ticket, outcome);
                 if (overdueAgain || (overdue.contains(ticket.id()) && outcome.isToldOrAwaits(person, ticket))) {
- belief.learnDeadline(ticket);
- }
- if (outcome.awaits(person, ticket)) {
- continue;
- }
+                    belief.learnDeadline(ticket);
+                }
+                if (outcome.awaits(person, ticket)) {
+                    continue;
+                }
                 String who = person == null ? "a caller" : person == ticket.reporter() ? "the reporter" : "a follower";
                 compare(
                         belief,
@@ -94,10 +94,10 @@ final class ResidentsAreTold implements Invariant {
             belief.visit = ticket.visit();
         }
         for (Arrival arrival : outcome.told(person, ticket)) {
- if (arrival.template()) {
- belief.looksUp(ticket, placeFor(person, ticket));
- }
- Wording wording = arrival.wording();
+            if (arrival.template()) {
+                belief.looksUp(ticket, placeFor(person, ticket));
+            }
+            Wording wording = arrival.wording();
             belief.read(wording, ticket, placeFor(person, ticket));
             belief.open = ticket.isOpen();
 

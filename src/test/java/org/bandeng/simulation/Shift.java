@@ -22,7 +22,13 @@ record Shift(Person person, String title, int rank, boolean daily, int from, int
     static String peopleFile() {
         return ALL.stream()
                 .map(shift -> "%s,%s,幸福里,%d,mon-%s %d:00-%d:00\n"
-                        .formatted(shift.person.fullName, shift.title, shift.rank, shift.daily ? "sun" : "fri", shift.from, shift.until))
+                        .formatted(
+                                shift.person.fullName,
+                                shift.title,
+                                shift.rank,
+                                shift.daily ? "sun" : "fri",
+                                shift.from,
+                                shift.until))
                 .collect(Collectors.joining("", "name,role,scope,rank,duty\n", ""));
     }
 

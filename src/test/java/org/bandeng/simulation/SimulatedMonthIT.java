@@ -95,7 +95,8 @@ class SimulatedMonthIT {
             steps.add(step);
             Month.Result result = month.take(step);
             if (VERBOSE) {
-                System.out.printf("%d/%d %s", seed, steps.size(), result.transcript().get());
+                System.out.printf(
+                        "%d/%d %s", seed, steps.size(), result.transcript().get());
             }
             tried.merge(step.kind(), 1, Integer::sum);
             if (result.tookEffect()) {

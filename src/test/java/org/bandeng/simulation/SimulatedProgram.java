@@ -1,6 +1,5 @@
 package org.bandeng.simulation;
 
-import org.bandeng.support.ShippedDialogs;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import org.bandeng.data.DueJob;
 import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.support.DatabaseSnapshot;
 import org.bandeng.support.PreparedData;
+import org.bandeng.support.ShippedDialogs;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -97,17 +97,17 @@ final class SimulatedProgram implements AutoCloseable {
         program = TestProgram.start(
                 PreparedData.directory(),
                 List.of(Parts.class, SimulatedWeChat.Parts.class),
-"--bandeng.public-url=" + TestEnvironment.PUBLIC_URL,
-"--bandeng.dialogs.path=" + ShippedDialogs.copyInto(TestEnvironment.temporary()),
-"--bandeng.conversation.broadcast-from=00:00",
-"--bandeng.conversation.broadcast-until=23:59:59.999",
-"--bandeng.community.name=幸福里社区",
-"--bandeng.community.import=src/main/resources/community/demo.csv",
-                        "--bandeng.wechat.compatible=true",
-                        "--bandeng.job-interval=1d",
-                        "--bandeng.session.longest=36500d",
-                        "--bandeng.conversation.rate-limit=1000000",
-                        "--bandeng.api.rate-limit=1000000");
+                "--bandeng.public-url=" + TestEnvironment.PUBLIC_URL,
+                "--bandeng.dialogs.path=" + ShippedDialogs.copyInto(TestEnvironment.temporary()),
+                "--bandeng.conversation.broadcast-from=00:00",
+                "--bandeng.conversation.broadcast-until=23:59:59.999",
+                "--bandeng.community.name=幸福里社区",
+                "--bandeng.community.import=src/main/resources/community/demo.csv",
+                "--bandeng.wechat.compatible=true",
+                "--bandeng.job-interval=1d",
+                "--bandeng.session.longest=36500d",
+                "--bandeng.conversation.rate-limit=1000000",
+                "--bandeng.api.rate-limit=1000000");
         program.bean(ThreadPoolTaskScheduler.class).stop();
         weChat = new SimulatedWeChat(program);
         clock = program.bean(SimulatedClock.class);

@@ -48,7 +48,13 @@ final class SimulatedWeChat {
                 @Override
                 public Object postProcessAfterInitialization(Object bean, String name) {
                     return bean instanceof Credentials own
-                            ? new Credentials(own.appId(), own.secret(), List.of(TestResident.TOKEN), own.cryptos(), own.apiBaseUrl(), own.pageBaseUrl())
+                            ? new Credentials(
+                                    own.appId(),
+                                    own.secret(),
+                                    List.of(TestResident.TOKEN),
+                                    own.cryptos(),
+                                    own.apiBaseUrl(),
+                                    own.pageBaseUrl())
                             : bean;
                 }
             };

@@ -44,7 +44,8 @@ final class SomebodyHasTheJob implements Invariant {
             had.add(before.assignee());
             // Within one step, a failed alert may pass an emergency through several hands.
             outcome.messages().stream()
-                    .filter(message -> message.ticketId() == ticket.id() && message.notice().equals("work-offered"))
+                    .filter(message -> message.ticketId() == ticket.id()
+                            && message.notice().equals("work-offered"))
                     .map(SentMessage::to)
                     .filter(person -> person != ticket.assignee())
                     .forEach(had::add);
@@ -65,14 +66,19 @@ final class SomebodyHasTheJob implements Invariant {
                         && ticket.assigneeId() == 0
                         && !raised.contains(ticket.id())
                         && ticket.isEverydayJob()
-                        && town.onDutyFor(ticket, outcome.now()).anyMatch(person -> !hadTheirTurn.get(ticket.id()).contains(person)));
-        faults.put("a ticket climbs to a level without people", ticket.level().equals("street") && !before.level().equals("street") && !byHand);
+                        && town.onDutyFor(ticket, outcome.now())
+                                .anyMatch(
+                                        person -> !hadTheirTurn.get(ticket.id()).contains(person)));
+        faults.put(
+                "a ticket climbs to a level without people",
+                ticket.level().equals("street") && !before.level().equals("street") && !byHand);
         faults.put(
                 "a job is offered to somebody who is away",
                 ticket.isOffered()
                         && town.isAway(ticket.assignee(), outcome.now())
                         && ((!byHand && (before == ticket || before.assignee() != ticket.assignee()))
-                                || (outcome.step().kind().equals("take-leave") && outcome.actor() == ticket.assignee())));
+                                || (outcome.step().kind().equals("take-leave")
+                                        && outcome.actor() == ticket.assignee())));
         LocalDateTime promised = before == ticket || !ticket.due().equals(before.due()) ? ticket.due() : null;
         faults.put(
                 "an hour is promised at which nobody works",
@@ -80,7 +86,8 @@ final class SomebodyHasTheJob implements Invariant {
                         && !ticket.urgent()
                         && !ticket.is("waiting")
                         && ticket.visit() == null
-                        && Stream.of(promised, promised.minusMinutes(1)).noneMatch(time -> town.isStaffed(ticket, time)));
+                        && Stream.of(promised, promised.minusMinutes(1))
+                                .noneMatch(time -> town.isStaffed(ticket, time)));
         return faults;
     }
 }

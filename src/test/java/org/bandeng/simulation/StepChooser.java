@@ -63,12 +63,13 @@ final class StepChooser {
             return open < MOST_OPEN_TICKETS ? List.of("t" + ++reports) : List.of();
         }
         if (kind.suits() == null) {
-            boolean possible = switch (kind.name()) {
- case "end-outage" -> month.hasOutage();
- case "wechat-recovers" -> month.isWeChatFailing();
- default -> true;
- };
- return possible ? List.of(Step.NONE) : List.of();
+            boolean possible =
+                    switch (kind.name()) {
+                        case "end-outage" -> month.hasOutage();
+                        case "wechat-recovers" -> month.isWeChatFailing();
+                        default -> true;
+                    };
+            return possible ? List.of(Step.NONE) : List.of();
         }
         // Only one's own last action can be undone.
         if (kind.name().equals("undo")) {

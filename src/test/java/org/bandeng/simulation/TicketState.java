@@ -69,7 +69,8 @@ record TicketState(
 
     /** Returns whether the shipped rules give it to a repairer or the 红管家, rather than to the community. */
     boolean isEverydayJob() {
-        return !List.of("property-mgmt", "illegal-building", "policy-question", "praise", "other").contains(category);
+        return !List.of("property-mgmt", "illegal-building", "policy-question", "praise", "other")
+                .contains(category);
     }
 
     int priority() {

@@ -46,9 +46,7 @@ final class TicketsAreLookedAfter implements Invariant {
                         && before.assigneeId() != ticket.assigneeId());
         faults.put(
                 "the dispatchers are not told of an emergency",
-                ticket.urgent()
-                        && outcome.had(ticket, "open")
-                        && !outcome.isToldOrAwaits(Person.DISPATCHER, ticket));
+                ticket.urgent() && outcome.had(ticket, "open") && !outcome.isToldOrAwaits(Person.DISPATCHER, ticket));
         faults.put(
                 "somebody is told that a job has gone to another while nobody has it",
                 ticket.isOffered()

@@ -1,6 +1,5 @@
 package org.bandeng.simulation;
 
-import java.util.stream.Stream;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
 import org.jspecify.annotations.Nullable;

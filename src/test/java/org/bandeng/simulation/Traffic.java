@@ -11,4 +11,8 @@ import java.util.Map;
  * @param late the texts of earlier steps that have gone out only now
  * @param waiting what has not been delivered yet
  */
-record Traffic(List<SentMessage> written, Map<Person, List<Arrival>> arrived, List<SentMessage> late, List<SentMessage> waiting) {}
+record Traffic(
+        List<SentMessage> written,
+        Map<Person, List<Arrival>> arrived,
+        List<SentMessage> late,
+        List<SentMessage> waiting) {}

@@ -52,7 +52,8 @@ class SharedTicketsIT extends TownStories {
                         && ticket(lamp).category().equals(before.category()))
                 .isFalse();
         assertThat(own.resident()).isEqualTo(id(second));
-        assertThat(own).extracting(Ticket::place, Ticket::category, Ticket::assignee, Ticket::dueAt)
+        assertThat(own)
+                .extracting(Ticket::place, Ticket::category, Ticket::assignee, Ticket::dueAt)
                 .containsExactly(before.place(), "lighting", zhao, before.dueAt());
         assertThat(hears(second, "照常办")).contains("编号 " + own.number(), "最晚").doesNotContain("602");
         assertThat(heard(second, "withdrawn|relocated")).isEmpty();
@@ -92,7 +93,10 @@ class SharedTicketsIT extends TownStories {
         assertThat(second.says("撤回 " + lamp)).contains("您那一份不办了").doesNotContain("不派人来");
 
         assertThat(openTicketOf(first).placeText()).contains("5号楼2单元");
-        assertThat(program.bean(TicketRepository.class).followersOf(ticket(lamp).id()).collectList().block())
+        assertThat(program.bean(TicketRepository.class)
+                        .followersOf(ticket(lamp).id())
+                        .collectList()
+                        .block())
                 .isEmpty();
     }
 
@@ -163,7 +167,10 @@ class SharedTicketsIT extends TownStories {
         first.says("撤回");
 
         assertThat(ticket(kept).status()).isEqualTo(TicketStatus.WITHDRAWN);
-        assertThat(openTicketOf(second)).matches(Ticket::isForToday).extracting(Ticket::number).isEqualTo(duplicate);
+        assertThat(openTicketOf(second))
+                .matches(Ticket::isForToday)
+                .extracting(Ticket::number)
+                .isEqualTo(duplicate);
         assertThat(hears(second, "照常办")).contains("编号 " + duplicate);
     }
 
@@ -172,7 +179,9 @@ class SharedTicketsIT extends TownStories {
         TicketNumber lamp = sharedLamp();
         TicketNumber elsewhere = first.reports("9号楼1单元楼道灯不亮");
 
-        program.bean(TicketRelations.class).mergeByReporter(lamp, elsewhere, id(first)).block();
+        program.bean(TicketRelations.class)
+                .mergeByReporter(lamp, elsewhere, id(first))
+                .block();
 
         assertThat(ticket(lamp).status()).isEqualTo(TicketStatus.MERGED);
         assertThat(openTicketOf(second).place()).isEqualTo(ticket(lamp).place());
@@ -185,10 +194,13 @@ class SharedTicketsIT extends TownStories {
         TicketNumber plain = first.reports("9号楼1单元楼道灯不亮");
 
         assertThat(tries("/inbox/tickets/" + other, "/merge", "other=" + one)).contains("agreed-visit");
-        program.bean(TicketRelations.class).mergeByReporter(one, plain, id(first)).block();
+        program.bean(TicketRelations.class)
+                .mergeByReporter(one, plain, id(first))
+                .block();
 
         assertThat(ticket(plain).status()).isEqualTo(TicketStatus.MERGED);
-        assertThat(List.of(one, other)).allMatch(each -> ticket(each).comingVisit(clock.instant()).isPresent());
+        assertThat(List.of(one, other))
+                .allMatch(each -> ticket(each).comingVisit(clock.instant()).isPresent());
     }
 
     @Test
@@ -219,7 +231,9 @@ class SharedTicketsIT extends TownStories {
 
     private TicketNumber toZhao(TicketNumber number) {
         TicketCommand dispatch = TicketCommand.of(TicketAction.DISPATCH, Actor.staff(wangFang.id()), "");
-        program.bean(TicketService.class).change(number, dispatch.withAssignee(zhao)).block();
+        program.bean(TicketService.class)
+                .change(number, dispatch.withAssignee(zhao))
+                .block();
         return number;
     }
 
@@ -233,12 +247,18 @@ class SharedTicketsIT extends TownStories {
     }
 
     private void merge(TicketNumber duplicate, TicketNumber into) {
-        program.bean(TicketRelations.class).merge(duplicate, ticket(duplicate).version(), into, wangFang.id()).block();
+        program.bean(TicketRelations.class)
+                .merge(duplicate, ticket(duplicate).version(), into, wangFang.id())
+                .block();
     }
 
     private static long photoOf(TestResident resident, TicketNumber number) {
-        long photo = program.bean(MediaService.class).storePicture(id(resident), FakeWeChat.JPEG).block();
-        program.bean(Attachments.class).addFromPage(id(resident), ticket(number).id().value(), "image", "", photo).block();
+        long photo = program.bean(MediaService.class)
+                .storePicture(id(resident), FakeWeChat.JPEG)
+                .block();
+        program.bean(Attachments.class)
+                .addFromPage(id(resident), ticket(number).id().value(), "image", "", photo)
+                .block();
         return photo;
     }
 
@@ -263,7 +283,8 @@ class SharedTicketsIT extends TownStories {
     }
 
     private Document jobPage(TicketNumber number) throws Exception {
-        String link = program.bean(WorkLinkService.class).linkTo(zhao, number.value()).block();
+        String link =
+                program.bean(WorkLinkService.class).linkTo(zhao, number.value()).block();
         return shown(new Clerk(program), found(link, "(/r/w/[\\w-]+)"));
     }
 }

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tickets in an estate whose two electricians work by day. */
 class ShiftsTest {
 
-    private static final PlaceId ESTATE = SampleTickets.DEMO.ofKind(Place.Kind.COMPOUND).get(0).id();
+    private static final PlaceId ESTATE =
+            SampleTickets.DEMO.ofKind(Place.Kind.COMPOUND).get(0).id();
     private static final StaffId ZHENG = new StaffId(1);
     private static final StaffId FENG = new StaffId(2);
     private static final Actor CLERK = Actor.staff(new StaffId(9));
@@ -52,7 +53,9 @@ class ShiftsTest {
 
     @Test
     void anEmergencyIsDueAtNightToo() {
-        assertThat(routed("2026-11-23T23:00", new RoutingCriteria("lighting", ESTATE, true)).dueAt()).isEqualTo(at("2026-11-23T23:15"));
+        assertThat(routed("2026-11-23T23:00", new RoutingCriteria("lighting", ESTATE, true))
+                        .dueAt())
+                .isEqualTo(at("2026-11-23T23:15"));
     }
 
     @Test
@@ -68,10 +71,17 @@ class ShiftsTest {
     void aTicketComesBackDownForTheNextShift(ChangeReason cause) {
         reportLamp();
         moves(TicketAction.DISPATCH, Actor.SYSTEM, ChangeReason.ROUTED, Level.COMPOUND, ZHENG);
-        moves(TicketAction.ESCALATE, cause == ChangeReason.DECLINED ? Actor.staff(ZHENG) : Actor.SYSTEM, cause, Level.COMMUNITY, null);
+        moves(
+                TicketAction.ESCALATE,
+                cause == ChangeReason.DECLINED ? Actor.staff(ZHENG) : Actor.SYSTEM,
+                cause,
+                Level.COMMUNITY,
+                null);
 
         assertThat(offerAt("2026-11-24T12:00")).isEmpty();
-        assertThat(offerAt("2026-11-24T13:00").orElseThrow()).extracting(Assignment::level, Assignment::assignee).containsExactly(Level.COMPOUND, FENG);
+        assertThat(offerAt("2026-11-24T13:00").orElseThrow())
+                .extracting(Assignment::level, Assignment::assignee)
+                .containsExactly(Level.COMPOUND, FENG);
     }
 
     @ParameterizedTest
@@ -94,13 +104,22 @@ class ShiftsTest {
     private Assignment reportLamp() {
         Assignment evening = routed("2026-11-23T21:00", new RoutingCriteria("lighting", ESTATE, false));
         assertThat(evening.assignee()).isNull();
-        Ticket lamp = SampleTickets.dispatchedAt(at("2026-11-23T21:00")).withPlace(ESTATE).withAssignment(evening);
+        Ticket lamp = SampleTickets.dispatchedAt(at("2026-11-23T21:00"))
+                .withPlace(ESTATE)
+                .withAssignment(evening);
         history.add(new TicketEvent(1, TicketAction.DISPATCH, Actor.SYSTEM, lamp, ChangeReason.ROUTED, "", false));
         return evening;
     }
 
-    private void moves(TicketAction action, Actor actor, @Nullable ChangeReason cause, Level level, @Nullable StaffId assignee) {
-        Assignment next = new Assignment(level, "某单位", assignee, null, lamp().dueAt(), lamp().assignment().resolveBy());
+    private void moves(
+            TicketAction action, Actor actor, @Nullable ChangeReason cause, Level level, @Nullable StaffId assignee) {
+        Assignment next = new Assignment(
+                level,
+                "某单位",
+                assignee,
+                null,
+                lamp().dueAt(),
+                lamp().assignment().resolveBy());
         history.add(new TicketEvent(history.size() + 1L, action, actor, lamp().withAssignment(next), cause, "", false));
     }
 
@@ -121,7 +140,14 @@ class ShiftsTest {
     }
 
     private static AreaRole post(StaffId id, String title, String duty) {
-        StaffMember holder = new StaffMember(id, "user" + id.value(), "师傅" + id.value(), StaffMember.Role.HANDLER, null);
-        return new AreaRole(holder, title, ESTATE, null, 1, BusinessCalendar.parseDutyHours(duty).orElseThrow());
+        StaffMember holder =
+                new StaffMember(id, "user" + id.value(), "师傅" + id.value(), StaffMember.Role.HANDLER, null);
+        return new AreaRole(
+                holder,
+                title,
+                ESTATE,
+                null,
+                1,
+                BusinessCalendar.parseDutyHours(duty).orElseThrow());
     }
 }

@@ -311,7 +311,10 @@ class TopicStoriesIT extends TownStories {
         program.bean(SlaJobs.class).run().block();
         assertThat(ticket(wall).assignee()).isEqualTo(wangFang.id());
         clock.becomes(due + "T18:01");
-        await("the missed date").until(() -> !program.rows("select 1 from ticket_event where type = 'overdue' and ticket_id = " + ticket(wall).id().value()).isEmpty());
+        await("the missed date")
+                .until(() -> !program.rows("select 1 from ticket_event where type = 'overdue' and ticket_id = "
+                                + ticket(wall).id().value())
+                        .isEmpty());
     }
 
     @Test

@@ -2,7 +2,6 @@ package org.bandeng.community.household;
 
 import java.util.Set;
 import java.util.stream.Collectors;
-
 import org.bandeng.chinese.PhoneNumber;
 
 /** A value by which an occupant is found, in one spelling. Its hash is stored, so the spelling must not change. */

@@ -31,7 +31,9 @@ class ChatQuestionRepository implements ChatQuestionStore {
         if (!context.subjects().hasOpenQuestion(clock.instant())) {
             return Flux.empty();
         }
-        return sql.query(Row.class, """
+        return sql.query(
+                        Row.class,
+                        """
                 select m.id, m.question, coalesce(d.sent_at, m.created_at) as at, not exists (
                     select 1 from message later where later.resident_id = $1 and later.id > m.id and later.id <> $2
                         and later.created_at >= coalesce(d.sent_at, m.created_at) and later.kind not in ('report', 'event')
@@ -39,7 +41,10 @@ class ChatQuestionRepository implements ChatQuestionStore {
                 from message m left join delivery d on d.message_id = m.id
                 where m.resident_id = $1 and m.question_until > $3 and (m.direction = 'in'
                     or %s or m.question ->> 'type' = 'DICTATION')
-                order by at desc, m.id desc""".formatted(Outbox.ARRIVED), context.resident().id(), context.messageId(), clock.instant())
+                order by at desc, m.id desc""".formatted(Outbox.ARRIVED),
+                        context.resident().id(),
+                        context.messageId(),
+                        clock.instant())
                 .map(row -> new AskedQuestion(
                         row.id, json.readValue(row.question, ChatQuestion.class), row.at, row.adjacent))
                 .filter(asked -> asked.adjacent() || !asked.question().followUp());

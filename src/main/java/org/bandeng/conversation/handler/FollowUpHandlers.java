@@ -178,7 +178,10 @@ public class FollowUpHandlers implements CommandHandlers {
                             values.put("ticket.number", number(command));
                             values.put(NotificationTexts.KIND, enquiry ? "enquiry" : "");
                             String usual = isTrue("withdrawn", outcome) ? "withdraw-done" : "withdraw-too-late";
-                            return say(outcome.values().getOrDefault(DialogActionExecutor.UNCHANGED, usual), values, context);
+                            return say(
+                                    outcome.values().getOrDefault(DialogActionExecutor.UNCHANGED, usual),
+                                    values,
+                                    context);
                         });
     }
 

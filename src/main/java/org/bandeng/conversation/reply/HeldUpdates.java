@@ -84,7 +84,8 @@ public class HeldUpdates {
                                 combined.carried().stream().map(HeldMessage::id).toList(),
                                 message.key())
                         .map(combined::keeping))
-                .delayUntil(combined -> combined.waiting() > 0 ? outbox.releaseUncarried(sender).onErrorComplete() : Mono.empty())
+                .delayUntil(combined ->
+                        combined.waiting() > 0 ? outbox.releaseUncarried(sender).onErrorComplete() : Mono.empty())
                 .map(combined -> new Reply(combined.text(dialogs.notices()), reply.messageId()))
                 .defaultIfEmpty(withNothingHeld(reply, message))
                 .doOnError(problem -> log.warn("Held messages could not be added to a reply", problem))

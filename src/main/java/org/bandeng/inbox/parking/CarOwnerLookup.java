@@ -46,18 +46,22 @@ public class CarOwnerLookup {
                         .flatMap(found -> car(plate, found, ticket, visibility)));
     }
 
-    private Mono<OwnedCar> car(String plate, List<RegisterLookup.Match> found, Ticket ticket, TicketVisibility visibility) {
+    private Mono<OwnedCar> car(
+            String plate, List<RegisterLookup.Match> found, Ticket ticket, TicketVisibility visibility) {
         List<Owner> owners =
                 found.stream().map(match -> owner(match, ticket, visibility)).toList();
-        return cars.of(ticket, plate, found.stream().map(RegisterLookup.Match::household).toList())
+        return cars.of(
+                        ticket,
+                        plate,
+                        found.stream().map(RegisterLookup.Match::household).toList())
                 .map(car -> new OwnedCar(car, owners));
     }
 
     /** Each compound has its own bay 23. */
     public Flux<Bay> bays(Ticket ticket, TicketVisibility visibility) {
         return values(ticket.parking().bay(), ticket, visibility).concatMap(bay -> places.directory()
-                .flatMapMany(directory ->
-                        register.find(Set.of(SearchKey.bay(bay)), CarFinder.compoundOf(ticket, visibility.scope(), directory)))
+                .flatMapMany(directory -> register.find(
+                        Set.of(SearchKey.bay(bay)), CarFinder.compoundOf(ticket, visibility.scope(), directory)))
                 .map(match -> new Bay(bay, owner(match, ticket, visibility))));
     }
 

@@ -65,7 +65,9 @@ class LeaveController {
     Mono<String> start(Form form, ServerWebExchange exchange) {
         return chosen(form, exchange)
                 .flatMap(member -> service.start(
-                        member, form.parsed("back", LocalDate::parse), form.user().id()))
+                        member,
+                        form.parsed("back", LocalDate::parse),
+                        form.user().id()))
                 .flatMapIterable(passedOn -> passedOn)
                 .concatMap(ticket -> actions.refreshPagesAfter(Mono.just(ticket)))
                 .then(Mono.just("redirect:/inbox/leave?said=started"));
@@ -108,6 +110,7 @@ class LeaveController {
                 || directory.places().stream()
                         .filter(place -> scope.contains(place.id()))
                         .flatMap(place -> directory.gridsOf(place).stream())
-                        .anyMatch(grid -> roles.stream().anyMatch(role -> grid.id().equals(role.grid())));
+                        .anyMatch(grid ->
+                                roles.stream().anyMatch(role -> grid.id().equals(role.grid())));
     }
 }

@@ -56,7 +56,8 @@ record ResidentList(Households households, PlaceDirectory directory) {
                 : households.all().stream()
                         .filter(home -> home.occupants().stream()
                                         .anyMatch(each -> each.phones().contains(phone))
-                                || (!plates.isEmpty() && !home.occupantsWith(plates).isEmpty())
+                                || (!plates.isEmpty()
+                                        && !home.occupantsWith(plates).isEmpty())
                                 || texts(home).anyMatch(matches))
                         .toList();
     }

@@ -146,7 +146,8 @@ record GuessRules(Situation situation, Message message, Readings readings) {
             double probability = readings.probabilityOf(other -> other instanceof FollowUpCommand.NotFixed same
                     && same.ticket().equals(notFixed.ticket()));
             boolean sure = probability >= CommandPolicy.SURE
-                    && new ProblemReader(situation, message).saysNotFixed(notFixed.words().text());
+                    && new ProblemReader(situation, message)
+                            .saysNotFixed(notFixed.words().text());
             return new FollowUpCommand.NotFixed(notFixed.ticket(), sure, notFixed.words());
         }
         if (command instanceof FollowUpCommand.Schedule schedule) {

@@ -15,9 +15,10 @@ public final class LeaveReader {
     private static final Pattern DATE_IN_DIGITS =
             Pattern.compile("(?<![0-9])(?:20[0-9]{2}[-/.年])?([0-9]{1,2})[-/.月]([0-9]{1,2})(?![0-9天日号])");
     private static final Pattern DAY = Pattern.compile(DayResolver.DAYS + "|[0-9]{1,2}[日号](?![楼院门])");
-    private static final Pattern LENGTH = Pattern.compile(
-            "(?<![0-9周期拜])([0-9]{1,3}+|[一两二三四五六七八九十半]{1,3}+)(天|周|个?星期|个?礼拜|个月)(?![以之]?后)");
-    private static final Pattern BACK = Pattern.compile("(?:早上|上午|下午)?(?:才|就|能|正常){0,2}(?:回来上班|回来|上班|[返到回]岗|复工|回)[了吧啊哈]?");
+    private static final Pattern LENGTH =
+            Pattern.compile("(?<![0-9周期拜])([0-9]{1,3}+|[一两二三四五六七八九十半]{1,3}+)(天|周|个?星期|个?礼拜|个月)(?![以之]?后)");
+    private static final Pattern BACK =
+            Pattern.compile("(?:早上|上午|下午)?(?:才|就|能|正常){0,2}(?:回来上班|回来|上班|[返到回]岗|复工|回)[了吧啊哈]?");
     private static final Pattern LEAVE = Pattern.compile("[请休续][了个]?[年病事]?假|调休");
 
     /** What may stand beside the days and the word for leave in an exact command. */
@@ -59,7 +60,9 @@ public final class LeaveReader {
         return statedReturn().isPresent()
                 && clauses()
                         .anyMatch(clause -> BACK.matcher(clause).find()
-                                && LEAVE.matcher(withoutDays(clause)).replaceAll("").isEmpty());
+                                && LEAVE.matcher(withoutDays(clause))
+                                        .replaceAll("")
+                                        .isEmpty());
     }
 
     /** Returns whether the speaker names a return, talks of themselves, and names no ticket or room. */
@@ -85,7 +88,8 @@ public final class LeaveReader {
 
     /** In 请假 1月4日, and as an answer, a day by itself is that of the return. */
     private boolean isBareDate() {
-        return DAY.matcher(text.replaceFirst("^请假", "").replaceFirst("[吧。.!]$", "")).matches();
+        return DAY.matcher(text.replaceFirst("^请假", "").replaceFirst("[吧。.!]$", ""))
+                .matches();
     }
 
     private Optional<LocalDate> statedReturn() {

@@ -52,8 +52,8 @@ class TicketViews {
                         tickets.history(ticket).collectList(),
                         attachments
                                 .sentFor(ticket.id().value())
-.filterWhen(sent -> isOwnOrOfWork(sent, ticket))
-.map(Attachments.Sent::attachment)
+                                .filterWhen(sent -> isOwnOrOfWork(sent, ticket))
+                                .map(Attachments.Sent::attachment)
                                 .collectList(),
                         surveys.ofReporter(ticket).collectList(),
                         staff.names())

@@ -159,7 +159,12 @@ class TicketExportController {
     }
 
     private Stream<Object> details(
-            Ticket ticket, Related related, Map<StaffId, String> names, PlaceDirectory directory, TicketVisibility visibility, Locale locale) {
+            Ticket ticket,
+            Related related,
+            Map<StaffId, String> names,
+            PlaceDirectory directory,
+            TicketVisibility visibility,
+            Locale locale) {
         TicketQueries.Details details = Objects.requireNonNull(related.details.get(ticket.id()));
         String reporter = related.reporters.getOrDefault(
                 ticket.resident(),
@@ -192,7 +197,9 @@ class TicketExportController {
                 parking.charger(),
                 Stream.ofNullable(related.ratings.get(ticket.id()))
                         .flatMap(ratings -> ratings.all().stream())
-                        .map(rating -> Optional.ofNullable(rating.resolver()).map(names::get).orElse("") + " " + rating.score())
+                        .map(rating -> Optional.ofNullable(rating.resolver())
+                                        .map(names::get)
+                                        .orElse("") + " " + rating.score())
                         .collect(Collectors.joining("、")));
     }
 

@@ -65,7 +65,8 @@ class ResidentActions {
         return remark.words().isEmpty()
                 ? Mono.empty()
                 : Mono.justOrEmpty(TicketNumber.parse(remark.ticket()))
-                        .flatMap(number -> surveys.addComment(context.resident().id(), number, wholeComment(remark, context)));
+                        .flatMap(number ->
+                                surveys.addComment(context.resident().id(), number, wholeComment(remark, context)));
     }
 
     /** The interpreter may have given the script only one clause of the message. */

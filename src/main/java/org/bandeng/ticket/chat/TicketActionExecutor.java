@@ -119,7 +119,9 @@ class TicketActionExecutor implements DialogActionExecutor {
                 silent(DialogAction.HandOver.class, (action, context) -> residents.handOver(context.sender())),
                 silent(DialogAction.HandBack.class, (action, context) -> residents.handBack(context.sender())),
                 silent(DialogAction.BindHome.class, (action, context) -> residentActions.bindHome(action, context)),
-                silent(DialogAction.SaveContact.class, (action, context) -> residentActions.saveContact(action, context)));
+                silent(
+                        DialogAction.SaveContact.class,
+                        (action, context) -> residentActions.saveContact(action, context)));
     }
 
     private static <A> Map.Entry<Class<?>, DialogActionExecutor> on(
@@ -455,8 +457,9 @@ class TicketActionExecutor implements DialogActionExecutor {
                     return ticketCorrections
                             .locate(ticket.number(), place, locate.placeText())
                             .delayUntil(moved -> keepRestOfAnswer(moved, context))
-                            .flatMap(moved ->
-                                    moved.urgent() ? withTold(moved, context) : Mono.just(scriptVariables(moved, context)))
+                            .flatMap(moved -> moved.urgent()
+                                    ? withTold(moved, context)
+                                    : Mono.just(scriptVariables(moved, context)))
                             .switchIfEmpty(Mono.defer(() -> unchanged(ticket, "place-final", context)));
                 })
                 .defaultIfEmpty(Map.of());

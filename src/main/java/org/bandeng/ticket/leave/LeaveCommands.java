@@ -37,7 +37,8 @@ class LeaveCommands implements ChatFeature {
                 ChatCommand.exact(
                         "away-until",
                         text -> Optional.of(text).filter(any -> isAboutOwnLeave(text)),
-                        ofStaff((member, said) -> request(member, read(said.words()), read(said.words()).isCommand())),
+                        ofStaff((member, said) -> request(
+                                member, read(said.words()), read(said.words()).isCommand())),
                         Flag.STAFF),
                 ChatCommand.learned("away", ofStaff((member, said) -> request(member, read(said.words()), false))),
                 ChatCommand.of(DAY, ofStaff(this::answerDay), Flag.SPOKEN),
@@ -51,8 +52,7 @@ class LeaveCommands implements ChatFeature {
     }
 
     private ChatCommand.Action ofStaff(BiFunction<StaffMember, Arguments, Mono<Notice>> action) {
-        return (said, context) ->
-                staff.findByResident(context.sender()).flatMap(member -> action.apply(member, said));
+        return (said, context) -> staff.findByResident(context.sender()).flatMap(member -> action.apply(member, said));
     }
 
     /** A repairer also says when a resident is back. That is left to the interpreter. */
@@ -90,9 +90,7 @@ class LeaveCommands implements ChatFeature {
     /** A button may be tapped after its day has come. */
     private Mono<Notice> confirm(StaffMember member, Arguments said) {
         LocalDate back = LocalDate.ofEpochDay(Math.min(said.number(), LocalDate.MAX.toEpochDay()));
-        return said.option() == 1 && leaves.allows(back)
-                ? start(member, back)
-                : Mono.just(Notice.of("away-unchanged"));
+        return said.option() == 1 && leaves.allows(back) ? start(member, back) : Mono.just(Notice.of("away-unchanged"));
     }
 
     private Mono<Notice> start(StaffMember member, LocalDate back) {

@@ -79,7 +79,8 @@ class AssigneePushes {
                                 : Mono.empty());
         return Mono.justOrEmpty(member.recipient())
                 .flatMap(resident -> viewers.visibilityOf(member)
-                        .flatMap(visibility -> seen.map(shown -> new Push(resident, visibility, notice, wording, shown, event))))
+                        .flatMap(visibility ->
+                                seen.map(shown -> new Push(resident, visibility, notice, wording, shown, event))))
                 .flatMap(push ->
                         contactFacts(push).flatMap(contact -> nameIn(push).map(name -> message(push, contact, name))))
                 .flatMap(message -> outbox.put(message.toStaff(member.id())))
@@ -88,7 +89,12 @@ class AssigneePushes {
 
     /** A push whose ticket is already masked for its recipient. Its wording is empty unless the caller has chosen one. */
     private record Push(
-            ResidentId recipient, TicketVisibility visibility, String notice, String wording, Ticket ticket, TicketEvent event) {}
+            ResidentId recipient,
+            TicketVisibility visibility,
+            String notice,
+            String wording,
+            Ticket ticket,
+            TicketEvent event) {}
 
     private Mono<Map<String, String>> contactFacts(Push push) {
         ResidentId reporter = push.ticket.resident();
@@ -190,9 +196,12 @@ class AssigneePushes {
     /** Says why a ticket comes or goes, if residents are the cause. */
     private static String reason(Push push, Map<String, String> facts, NotificationTexts texts) {
         ChangeReason cause = push.event.cause();
-        boolean explains = cause == ChangeReason.LOW_MARK || cause == ChangeReason.NOT_FIXED || cause == ChangeReason.CARRIED_ON;
+        boolean explains =
+                cause == ChangeReason.LOW_MARK || cause == ChangeReason.NOT_FIXED || cause == ChangeReason.CARRIED_ON;
         return explains && !push.notice.equals(DETAILS)
-                ? "\n" + texts.renderFilledLines("work-because-" + Objects.requireNonNull(cause).code(), facts)
+                ? "\n"
+                        + texts.renderFilledLines(
+                                "work-because-" + Objects.requireNonNull(cause).code(), facts)
                 : "";
     }
 

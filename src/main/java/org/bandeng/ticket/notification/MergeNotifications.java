@@ -4,6 +4,7 @@ import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.MergedTickets;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
@@ -12,7 +13,6 @@ import org.bandeng.ticket.TicketListener;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketRepository;
-import org.bandeng.publishing.PublishedDialogs;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -50,7 +50,8 @@ public class MergeNotifications implements TicketListener {
                 .flatMap(member -> Mono.justOrEmpty(TicketNumber.parse(number))
                         .flatMap(tickets::byNumber)
                         .flatMap(duplicate -> merged
-                                ? pushes.sendAddition(member, "work-merged-in", event, report(duplicate, dialogs.notices()))
+                                ? pushes.sendAddition(
+                                        member, "work-merged-in", event, report(duplicate, dialogs.notices()))
                                 : pushes.sendAddition(member, "work-unmerged", event, number)));
     }
 }

@@ -132,7 +132,9 @@ record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant
 
     private boolean hasSameProposal() {
         Proposal proposal = now.proposal();
-        return proposal != null && proposal.equals(then.proposal()) && !proposal.time().isOver(at);
+        return proposal != null
+                && proposal.equals(then.proposal())
+                && !proposal.time().isOver(at);
     }
 
     private boolean hasSameVisit() {

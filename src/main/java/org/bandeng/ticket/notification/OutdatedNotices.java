@@ -88,7 +88,8 @@ class OutdatedNotices implements TicketNoticeReview {
     /** The reason for a hold is a colleague's own words, which arrive even after the hold. */
     private @Nullable WaitingNotice wordsIn(WaitingNotice outdated) {
         return outdated.name().startsWith("waiting-") && !outdated.fact("note").isEmpty()
-                ? outdated.withName("staff-message").withText(dialogs.notices().render("staff-message", outdated.facts()))
+                ? outdated.withName("staff-message")
+                        .withText(dialogs.notices().render("staff-message", outdated.facts()))
                 : null;
     }
 
@@ -164,7 +165,8 @@ class OutdatedNotices implements TicketNoticeReview {
             links.pageOf(seen).ifPresent(page -> facts.put("page", page));
         }
         String name = colleague == null ? PRESENT_STATE : AppointmentNotifications.WORK + PRESENT_STATE;
-        boolean released = colleague != null && !(colleague.equals(seen.assignee()) && seen.status().isOpen());
+        boolean released = colleague != null
+                && !(colleague.equals(seen.assignee()) && seen.status().isOpen());
         OutgoingMessage message = new OutgoingMessage(
                 dropped.recipient(),
                 OutgoingMessage.Author.SYSTEM,
@@ -209,7 +211,11 @@ class OutdatedNotices implements TicketNoticeReview {
 
     private NoticeValidity validity(WaitingNotice notice, List<TicketEvent> history) {
         return new NoticeValidity(
-                history.get(0).ticket(), history.get(history.size() - 1).ticket(), colleagueOf(notice), notice.writtenAt(), clock.instant());
+                history.get(0).ticket(),
+                history.get(history.size() - 1).ticket(),
+                colleagueOf(notice),
+                notice.writtenAt(),
+                clock.instant());
     }
 
     private Mono<Ticket> asSeenBy(WaitingNotice notice, Ticket ticket) {

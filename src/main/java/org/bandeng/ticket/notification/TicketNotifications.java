@@ -273,7 +273,9 @@ class TicketNotifications {
         facts.put("staff.name", staffName);
         facts.put(
                 "note",
-                notice.equals(TicketChange.DEADLINE_CHANGED) || event.cause() == ChangeReason.UNDONE || event.cause() == ChangeReason.CARRIED_ON
+                notice.equals(TicketChange.DEADLINE_CHANGED)
+                                || event.cause() == ChangeReason.UNDONE
+                                || event.cause() == ChangeReason.CARRIED_ON
                         ? formatter.forResidents().statusWithDeadline(ticket, dialogs.notices())
                         : INTERNAL_NOTES.contains(event.action()) ? "" : noteFor(resident, ticket, event));
         facts.put("time", formatter.timestamp(event.at()));

@@ -1,17 +1,15 @@
 package org.bandeng.ticket.routing;
 
-import org.bandeng.ticket.TicketStatus;
-import org.bandeng.community.StaffedHours;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.EnumSet;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bandeng.community.AreaRole;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -20,10 +18,12 @@ import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.RoleAssignments.Reach;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffedHours;
 import org.bandeng.ticket.Assignment;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,16 +89,22 @@ public record AssignmentPolicy(
         Optional<RoutingDecision> usual = byOwnRule(criteria);
         boolean hasPerson =
                 usual.map(decision -> decision.assignment.assignee()).isPresent();
-        return criteria.today() && !hasPerson ? personOnDuty(criteria, Set.of()).map(assignment -> new RoutingDecision(assignment, ChangeReason.TODAY)).or(() -> usual) : usual;
+        return criteria.today() && !hasPerson
+                ? personOnDuty(criteria, Set.of())
+                        .map(assignment -> new RoutingDecision(assignment, ChangeReason.TODAY))
+                        .or(() -> usual)
+                : usual;
     }
 
     /** A matter for today must not lie with a closed office, so it goes to whoever would get an emergency there. */
     private Optional<Assignment> personOnDuty(RoutingCriteria criteria, Set<StaffId> asked) {
         RoutingCriteria pressing = criteria.asPressing();
         return route(pressing)
-                .flatMap(route -> atLevel(route.level(), pressing, asked).or(() -> above(route.level(), pressing, asked)))
+                .flatMap(route ->
+                        atLevel(route.level(), pressing, asked).or(() -> above(route.level(), pressing, asked)))
                 .filter(assignment -> assignment.assignee() != null && !asked.contains(assignment.assignee()))
-                .map(assignment -> deadlinesFor(criteria).assigned(assignment, routing().today(criteria.category()), true, now));
+                .map(assignment ->
+                        deadlinesFor(criteria).assigned(assignment, routing().today(criteria.category()), true, now));
     }
 
     /** Offers a ticket that lies with an office to somebody who is on duty now, from the level of its rule up to its own. */
@@ -106,7 +112,8 @@ public record AssignmentPolicy(
         RoutingCriteria criteria = RoutingCriteria.of(ticket);
         return levelsOf(criteria, ticket.level())
                 .filter(level -> ticket.status() == TicketStatus.DISPATCHED && past.allows(level))
-                .map(level -> level == ticket.level() ? next(ticket, past.passed()) : atLevel(level, criteria, past.passed()))
+                .map(level ->
+                        level == ticket.level() ? next(ticket, past.passed()) : atLevel(level, criteria, past.passed()))
                 .flatMap(Optional::stream)
                 .filter(assignment -> assignment.assignee() != null)
                 .findFirst()
@@ -160,11 +167,13 @@ public record AssignmentPolicy(
         RoutingCriteria criteria = RoutingCriteria.of(ticket);
         return atLevel(ticket.level(), criteria, asked)
                 .filter(assignment -> assignment.assignee() != null)
-                .map(assignment -> deadlinesFor(criteria).reassigned(
-                        assignment.withDeadlines(null, null, ticket.assignment().limitAt()),
-                        limits(ticket.level(), criteria),
-                        criteria.countsElapsedTime(),
-                        now));
+                .map(assignment -> deadlinesFor(criteria)
+                        .reassigned(
+                                assignment.withDeadlines(
+                                        null, null, ticket.assignment().limitAt()),
+                                limits(ticket.level(), criteria),
+                                criteria.countsElapsedTime(),
+                                now));
     }
 
     /** Assigns somebody who would be asked if they were on duty: at the ticket's level, or else at that of its rule. */
@@ -189,7 +198,9 @@ public record AssignmentPolicy(
 
     /** Like {@link #above(Ticket)}, but also to a street without people here. Whoever does that by hand tells the street themselves. */
     public Optional<Assignment> aboveByHand(Ticket ticket) {
-        return above(ticket).or(() -> routing().above(ticket.level()).flatMap(level -> atLevel(level, RoutingCriteria.of(ticket), Set.of())));
+        return above(ticket).or(() -> routing()
+                .above(ticket.level())
+                .flatMap(level -> atLevel(level, RoutingCriteria.of(ticket), Set.of())));
     }
 
     /** Dispatches the ticket again at its level, preferring staff who have not declined it. */
@@ -214,21 +225,23 @@ public record AssignmentPolicy(
         }
         String office = same && which != Level.BUILDING ? ticket.office() : office(which, criteria);
         Instant resolveBy = same ? ticket.assignment().limitAt() : null;
-        return deadlinesFor(criteria).reassigned(
-                new Assignment(which, office, assignee, null, null, resolveBy),
-                limits(which, criteria),
-                criteria.countsElapsedTime(),
-                now);
+        return deadlinesFor(criteria)
+                .reassigned(
+                        new Assignment(which, office, assignee, null, null, resolveBy),
+                        limits(which, criteria),
+                        criteria.countsElapsedTime(),
+                        now);
     }
 
     /** Restarts the deadlines of an overdue ticket at the highest level, or of one whose priority has changed. */
     public Assignment restartDeadlines(Ticket ticket) {
-        return deadlinesFor(RoutingCriteria.of(ticket)).restarted(
-                ticket.assignment(),
-                ticket.status(),
-                limits(ticket.level(), RoutingCriteria.of(ticket)),
-                ticket.countsElapsedTime(),
-                now);
+        return deadlinesFor(RoutingCriteria.of(ticket))
+                .restarted(
+                        ticket.assignment(),
+                        ticket.status(),
+                        limits(ticket.level(), RoutingCriteria.of(ticket)),
+                        ticket.countsElapsedTime(),
+                        now);
     }
 
     /** Returns the possible assignees for the ticket's place, nearest first. */
@@ -270,8 +283,14 @@ public record AssignmentPolicy(
 
     /** Returns the levels from that of the rule up to the given one. */
     private Stream<Level> levelsOf(RoutingCriteria criteria, Level highest) {
-        Level lowest = route(criteria).map(Routing.Route::level).filter(level -> level.compareTo(highest) < 0).orElse(highest);
-        return EnumSet.range(lowest, highest).stream().filter(level -> level == lowest || level == highest || routing().levels().containsKey(level));
+        Level lowest = route(criteria)
+                .map(Routing.Route::level)
+                .filter(level -> level.compareTo(highest) < 0)
+                .orElse(highest);
+        return EnumSet.range(lowest, highest).stream()
+                .filter(level -> level == lowest
+                        || level == highest
+                        || routing().levels().containsKey(level));
     }
 
     /** Assigns a level, preferring staff who have not declined. */
@@ -300,7 +319,8 @@ public record AssignmentPolicy(
             return Optional.empty();
         }
         Assignment assignment = new Assignment(level, officeOf(assignee, level, criteria), assignee, null, null, null);
-        return Optional.of(deadlinesFor(criteria).assigned(assignment, limits(level, criteria), criteria.countsElapsedTime(), now));
+        return Optional.of(deadlinesFor(criteria)
+                .assigned(assignment, limits(level, criteria), criteria.countsElapsedTime(), now));
     }
 
     /** Returns the groups of titles and names that are asked at a level, in their order. */

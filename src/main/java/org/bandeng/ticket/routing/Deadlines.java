@@ -1,14 +1,14 @@
 package org.bandeng.ticket.routing;
 
-import org.bandeng.community.OpeningHours;
-import java.util.List;
-import java.util.Collections;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import org.bandeng.community.BusinessCalendar;
+import org.bandeng.community.OpeningHours;
 import org.bandeng.community.WorkingTime;
 import org.bandeng.ticket.Assignment;
 import org.bandeng.ticket.OnHold;

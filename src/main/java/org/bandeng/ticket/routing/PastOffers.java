@@ -39,7 +39,9 @@ public record PastOffers(Set<StaffId> passed, Set<Level> closed) {
             if (former != null && (isDeliberate(event) || FAILURES.contains(event.cause()))) {
                 passed.add(former);
             }
-            if (isDeliberate(event) && (event.action() != TicketAction.DISPATCH || event.ticket().assignee() == null)) {
+            if (isDeliberate(event)
+                    && (event.action() != TicketAction.DISPATCH
+                            || event.ticket().assignee() == null)) {
                 closed = closedBy(event, before);
             } else if (event.ticket().level().compareTo(before.level()) < 0) {
                 // Another place, category or priority has routed it anew.
@@ -55,7 +57,8 @@ public record PastOffers(Set<StaffId> passed, Set<Level> closed) {
 
     private static boolean isDeliberate(TicketEvent event) {
         return switch (event.action()) {
-            case DISPATCH, ESCALATE -> event.cause() == NOT_RESOLVED || (event.actor().staff() != null && event.cause() != DECLINED);
+            case DISPATCH, ESCALATE ->
+                event.cause() == NOT_RESOLVED || (event.actor().staff() != null && event.cause() != DECLINED);
             case REOPEN -> event.cause() != ChangeReason.UNDONE;
             default -> false;
         };

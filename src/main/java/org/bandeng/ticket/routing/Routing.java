@@ -201,7 +201,9 @@ public record Routing(
 
     /** Returns the level to which a late ticket climbs by itself. A street without a role has nobody to hear of it. */
     public Optional<Level> nextWhenLate(Level level) {
-        return above(level).filter(higher -> higher != Level.STREET || !settingsOf(higher).role().isEmpty());
+        return above(level)
+                .filter(higher ->
+                        higher != Level.STREET || !settingsOf(higher).role().isEmpty());
     }
 
     LevelSettings settingsOf(Level level) {

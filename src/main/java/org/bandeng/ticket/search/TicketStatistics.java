@@ -87,8 +87,8 @@ public class TicketStatistics {
      */
     public Flux<Group> groups(Instant from, Instant until, TicketVisibility visibility, Map<PlaceId, String> areas) {
         return sql.query(
-                Group.class,
-                """
+                        Group.class,
+                        """
                 select case 0 when grouping(title) then 'category' when grouping(assignee_id) then 'assignee'
                         when grouping(area) then 'area' else 'nothing' end as dimension,
                     coalesce(title, assignee_id::text, area) as key, %s,
@@ -98,10 +98,10 @@ public class TicketStatistics {
                         date_part('epoch', accepted_at - opened_at) as until_accepted, date_part('epoch', resolved_at - opened_at) as until_resolved
                     from %s offset 0) measured
                 group by grouping sets ((), title, assignee_id, area) order by opened desc, key""".formatted(COUNTS, TIMES),
-                period(from, until, visibility)
-                        .with("now", clock.instant())
-                        .with("places", areas.keySet())
-                        .with("areas", areas.values()))
+                        period(from, until, visibility)
+                                .with("now", clock.instant())
+                                .with("places", areas.keySet())
+                                .with("areas", areas.values()))
                 .collectList()
                 .zipWith(byResolver(from, until, visibility).collectList(), TicketStatistics::withOwnRatings)
                 .flatMapIterable(groups -> groups);
@@ -112,12 +112,10 @@ public class TicketStatistics {
 
     private Flux<Rated> byResolver(Instant from, Instant until, TicketVisibility visibility) {
         return sql.query(
-                Rated.class,
-                """
+                Rated.class, """
                 select resolver_id::text as key, count(*) as rated, count(*) filter (where score >= %d) as satisfied
                 from survey where score is not null and resolver_id is not null and ticket_id in (select t.id %s)
-                group by resolver_id order by key""".formatted(TicketTotals.LOWEST_GOOD_RATING, PERIOD),
-                period(from, until, visibility));
+                group by resolver_id order by key""".formatted(TicketTotals.LOWEST_GOOD_RATING, PERIOD), period(from, until, visibility));
     }
 
     /** A rating counts for whoever resolved that round, even if all their tickets have gone to others since. */
@@ -136,7 +134,9 @@ public class TicketStatistics {
         }
         left.values()
                 .forEach(own -> all.add(new Group(
-                        Dimension.ASSIGNEE, own.key, new TicketTotals(0, 0, 0, 0, 0, own.rated, own.satisfied, null, null))));
+                        Dimension.ASSIGNEE,
+                        own.key,
+                        new TicketTotals(0, 0, 0, 0, 0, own.rated, own.satisfied, null, null))));
         return all;
     }
 

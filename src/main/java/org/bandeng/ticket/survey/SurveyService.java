@@ -172,12 +172,20 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                         Score::ticketId, Collectors.collectingAndThen(Collectors.toList(), SurveyService::ratings)));
     }
 
-    private record Score(TicketId ticketId, ResidentId residentId, int score, @Nullable StaffId resolver) {}
+    private record Score(
+            TicketId ticketId,
+            ResidentId residentId,
+            int score,
+            @Nullable StaffId resolver) {}
 
     private static Ratings ratings(List<Score> scores) {
         Map<ResidentId, Integer> latest = new HashMap<>();
         scores.forEach(each -> latest.put(each.residentId, each.score));
-        return new Ratings(scores.stream().map(each -> new Ratings.Rating(each.score, each.resolver)).toList(), Collections.min(latest.values()));
+        return new Ratings(
+                scores.stream()
+                        .map(each -> new Ratings.Rating(each.score, each.resolver))
+                        .toList(),
+                Collections.min(latest.values()));
     }
 
     /** The surveys of the ticket's own reporter, latest first. */
@@ -298,7 +306,10 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                 .filter(ticket -> ticket.allows(TicketAction.ADD))
                 .flatMap(ticket -> ticketService
                         .getObject()
-                        .change(number, TicketCommand.of(TicketAction.ADD, actor(ticket, resident), words).because(ChangeReason.RATED)))
+                        .change(
+                                number,
+                                TicketCommand.of(TicketAction.ADD, actor(ticket, resident), words)
+                                        .because(ChangeReason.RATED)))
                 .then();
     }
 

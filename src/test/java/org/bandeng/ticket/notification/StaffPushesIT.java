@@ -193,9 +193,14 @@ class StaffPushesIT extends PushStories {
         change(number, TicketAction.ACCEPT, Actor.steward(resolver.id()), "");
         change(number, TicketAction.RESOLVE, Actor.steward(resolver.id()), "劝过了");
 
-        service.change(number, TicketCommand.of(TicketAction.REOPEN, Actor.RESIDENT, WORDS).because(ChangeReason.NOT_FIXED))
+        service.change(
+                        number,
+                        TicketCommand.of(TicketAction.REOPEN, Actor.RESIDENT, WORDS)
+                                .because(ChangeReason.NOT_FIXED))
                 .then(service.change(
-                        number, TicketCommand.of(TicketAction.ADD, Actor.RESIDENT, WORDS).because(ChangeReason.RATED)))
+                        number,
+                        TicketCommand.of(TicketAction.ADD, Actor.RESIDENT, WORDS)
+                                .because(ChangeReason.RATED)))
                 .block();
 
         Map<String, String> pushes = pushes(resolver, number);
@@ -212,11 +217,17 @@ class StaffPushesIT extends PushStories {
         assign(kept, assignee);
         TicketRelations relations = program.bean(TicketRelations.class);
 
-        relations.merge(duplicate, ticket(duplicate).version(), kept, dispatcher.staff()).block();
-        program.bean(SharedTickets.class).unfollow(kept, ticket(duplicate).resident(), WORDS).block();
+        relations
+                .merge(duplicate, ticket(duplicate).version(), kept, dispatcher.staff())
+                .block();
+        program.bean(SharedTickets.class)
+                .unfollow(kept, ticket(duplicate).resident(), WORDS)
+                .block();
         relations.unmerge(duplicate, dispatcher.staff()).block();
 
-        assertThat(pushes(assignee, kept).get("work-added")).contains("并到了您的", "砸墙", "自己那份不用办", "分出去").doesNotContain(PHONE);
+        assertThat(pushes(assignee, kept).get("work-added"))
+                .contains("并到了您的", "砸墙", "自己那份不用办", "分出去")
+                .doesNotContain(PHONE);
         assertThat(pushes(other, kept)).doesNotContainKey("work-added");
     }
 

@@ -1,6 +1,5 @@
 package org.bandeng.ticket.routing;
 
-import java.util.EnumMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bandeng.support.SampleTown.DIRECTORY;
 import static org.bandeng.support.SampleTown.ZONE;
@@ -10,6 +9,7 @@ import static org.bandeng.support.SampleTown.steward;
 
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -176,7 +176,9 @@ class AssignmentPolicyTest {
     @Test
     void onlyAPersonEscalatesToAStreetWithoutPeople() {
         assertThat(policy.above(ticketAt(Level.COMMUNITY))).isEmpty();
-        assertThat(policy.aboveByHand(ticketAt(Level.COMMUNITY))).map(Assignment::office).contains("街道办");
+        assertThat(policy.aboveByHand(ticketAt(Level.COMMUNITY)))
+                .map(Assignment::office)
+                .contains("街道办");
         assertThat(policy.aboveByHand(ticketAt(Level.STREET))).isEmpty();
     }
 
@@ -184,11 +186,28 @@ class AssignmentPolicyTest {
     void escalationReachesAStreetWhoseRoleIsHeld() {
         Map<Level, LevelSettings> levels = new EnumMap<>(ROUTING.levels());
         levels.put(Level.STREET, new LevelSettings("街道值班", "街道办", LIMITS));
-        Routing routing = new Routing(levels, ROUTING.urgent(), ROUTING.today(), 75, ROUTING.routes(), ROUTING.after(), List.of(), Set.of(), Duration.ofDays(10), List.of(), Map.of());
-        AssignmentPolicy staffed = new AssignmentPolicy(new Deadlines(routing, BusinessCalendar.alwaysOpen(), ZONE), DIRECTORY,
-                new RoleAssignments(List.of(role(ZHOU, "街道值班", "幸福里"))), "居委会", policy.now());
+        Routing routing = new Routing(
+                levels,
+                ROUTING.urgent(),
+                ROUTING.today(),
+                75,
+                ROUTING.routes(),
+                ROUTING.after(),
+                List.of(),
+                Set.of(),
+                Duration.ofDays(10),
+                List.of(),
+                Map.of());
+        AssignmentPolicy staffed = new AssignmentPolicy(
+                new Deadlines(routing, BusinessCalendar.alwaysOpen(), ZONE),
+                DIRECTORY,
+                new RoleAssignments(List.of(role(ZHOU, "街道值班", "幸福里"))),
+                "居委会",
+                policy.now());
 
-        assertThat(staffed.above(ticketAt(Level.COMMUNITY))).map(Assignment::assignee).contains(ZHOU.id());
+        assertThat(staffed.above(ticketAt(Level.COMMUNITY)))
+                .map(Assignment::assignee)
+                .contains(ZHOU.id());
         assertThat(routing.nextWhenLate(Level.COMMUNITY)).contains(Level.STREET);
         assertThat(ROUTING.nextWhenLate(Level.COMMUNITY)).isEmpty();
     }

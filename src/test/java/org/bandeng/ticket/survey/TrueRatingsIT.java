@@ -40,11 +40,13 @@ class TrueRatingsIT extends TownStories {
         assertThat(rows.select("tr:contains(赵师傅)").text()).containsPattern("\\b0 ?%");
         assertThat(rows.select("tr:contains(陈秀英)").text()).doesNotContain("50");
         assertThat(page("/inbox/tickets/" + leak).select(".rating p").eachText())
-                .satisfiesExactly(
-                        last -> assertThat(last).contains("5 分", "陈秀英"),
-                        first -> assertThat(first).contains("1 分", "赵师傅"));
+                .satisfiesExactly(last -> assertThat(last).contains("5 分", "陈秀英"), first -> assertThat(first)
+                        .contains("1 分", "赵师傅"));
         assertThat(clerk.get("/inbox/tickets.csv?view=all&text=" + leak).body()).contains("赵师傅 1、陈秀英 5");
-        assertThat(program.bean(TicketResourceMapper.class).map(ticket(leak), same -> same).block().ratedResolutions())
+        assertThat(program.bean(TicketResourceMapper.class)
+                        .map(ticket(leak), same -> same)
+                        .block()
+                        .ratedResolutions())
                 .map(rating -> rating.resolver().name() + rating.score())
                 .containsExactly("赵师傅1", "陈秀英5");
     }
@@ -67,7 +69,19 @@ class TrueRatingsIT extends TownStories {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"还没顾上看呢", "还没回家呢", "没来得及试", "还不知道 晚上回去看看", "人在外地还没验", "还没看还漏不漏", "我还没开水试呢", "还没用过", "不知道还漏不漏", "还未查看"})
+    @ValueSource(
+            strings = {
+                "还没顾上看呢",
+                "还没回家呢",
+                "没来得及试",
+                "还不知道 晚上回去看看",
+                "人在外地还没验",
+                "还没看还漏不漏",
+                "我还没开水试呢",
+                "还没用过",
+                "不知道还漏不漏",
+                "还未查看"
+            })
     void notHavingLookedReopensNothing(String words) {
         resident.says(words);
         resident.says(words);
@@ -86,7 +100,10 @@ class TrueRatingsIT extends TownStories {
     private void resolvedBy(String name, String result) {
         StaffId person = new StaffId(Long.parseLong(staffId(name)));
         TicketService service = program.bean(TicketService.class);
-        service.change(leak, TicketCommand.of(TicketAction.DISPATCH, Actor.staff(wangFang.id()), "").withAssignee(person))
+        service.change(
+                        leak,
+                        TicketCommand.of(TicketAction.DISPATCH, Actor.staff(wangFang.id()), "")
+                                .withAssignee(person))
                 .then(service.change(leak, TicketCommand.of(TicketAction.ACCEPT, Actor.steward(person), "")))
                 .then(service.change(leak, TicketCommand.fixed(Actor.steward(person), result)))
                 .block();

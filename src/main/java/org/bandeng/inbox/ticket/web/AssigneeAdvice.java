@@ -36,9 +36,14 @@ class AssigneeAdvice {
     }
 
     /** @param back the day of return; null unless they are on leave */
-    public record Assignee(String titles, boolean onDuty, int jobs, @Nullable LocalDate back) {}
+    public record Assignee(
+            String titles,
+            boolean onDuty,
+            int jobs,
+            @Nullable LocalDate back) {}
 
-    public record Assignees(RoleAssignments roles, List<StaffMember> active, BusinessCalendar office, LocalDateTime now) {
+    public record Assignees(
+            RoleAssignments roles, List<StaffMember> active, BusinessCalendar office, LocalDateTime now) {
 
         public Assignee of(StaffMember member) {
             return new Assignee(

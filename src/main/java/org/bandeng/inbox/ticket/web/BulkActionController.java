@@ -101,7 +101,8 @@ class BulkActionController {
         model.addAttribute("into", kept.number())
                 .addAttribute("unlike", rows.stream().anyMatch(row -> differ(row.ticket, kept)));
         return rows.stream()
-                .map(row -> row.ticket.comingVisit(clock.instant()).isEmpty() ? row : new Row(row.ticket, "agreed-visit"))
+                .map(row ->
+                        row.ticket.comingVisit(clock.instant()).isEmpty() ? row : new Row(row.ticket, "agreed-visit"))
                 .map(row -> PersonalAlarms.mayMerge(row.ticket, kept) ? row : new Row(row.ticket, "personal-alarm"))
                 .map(row -> row.ticket.number().equals(kept.number()) ? new Row(kept, "kept") : row)
                 .toList();

@@ -313,8 +313,7 @@ class TicketController {
                 .filter(action ->
                         ticket.allows(action) || action == TicketAction.RESOLVE && ticket.allows(TicketAction.ACCEPT))
                 .filter(action -> ManualActions.isPermitted(user.role(), user.id(), action, ticket))
-                .filter(action -> action != TicketAction.ESCALATE
-                        || outlook.escalatable())
+                .filter(action -> action != TicketAction.ESCALATE || outlook.escalatable())
                 .map(TicketAction::code)
                 .toList();
     }

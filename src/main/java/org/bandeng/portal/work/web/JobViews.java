@@ -143,7 +143,9 @@ class JobViews {
 
     private JobView.Remark reportOf(Ticket duplicate) {
         return new JobView.Remark(
-                "", formatter.relativeTime(duplicate.openedAt()), MergeNotifications.report(duplicate, dialogs.notices()));
+                "",
+                formatter.relativeTime(duplicate.openedAt()),
+                MergeNotifications.report(duplicate, dialogs.notices()));
     }
 
     private static boolean isRemark(TicketEvent event) {

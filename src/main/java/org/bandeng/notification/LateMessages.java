@@ -87,21 +87,12 @@ class LateMessages {
         if (!row.author.equals("system") || row.important) {
             return Mono.just(written);
         }
-        return (row.ticketId == null ? Mono.just(written) : tickets.getObject().review(written))
-                .map(now -> withDates(row, written, now))
+        // The values that the review puts in are worded for today, and all others for the day of writing.
+        WaitingNotice dated = isFromEarlierDay(row) ? written.withDates(dayOf(row)) : written;
+        return (row.ticketId == null ? Mono.just(dated) : tickets.getObject().review(dated))
+                .map(now -> isFromEarlierDay(row) ? now.withDates(LocalDate.now(clock)) : now)
                 .delayUntil(now -> now.equals(written) ? Mono.empty() : store(row, now))
                 .switchIfEmpty(Mono.defer(() -> drop(row, written).then(Mono.empty())));
-    }
-
-    /** The values that the review has put in are worded for today, and all others for the day of writing. */
-    private WaitingNotice withDates(Row row, WaitingNotice written, WaitingNotice reviewed) {
-        if (!isFromEarlierDay(row)) {
-            return reviewed;
-        }
-        String due = reviewed.fact("due");
-        boolean moved = !due.equals(written.fact("due"));
-        String dated = RelativeDays.toDates(due, LocalDate.now(clock));
-        return (moved ? reviewed.updated(Map.of("due", dated, "deadline", dated)) : reviewed).withDates(dayOf(row));
     }
 
     private boolean isFromEarlierDay(Row row) {

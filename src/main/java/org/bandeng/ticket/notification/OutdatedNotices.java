@@ -45,8 +45,12 @@ class OutdatedNotices implements TicketNoticeReview {
     private static final String VERSION = "ticket.version";
 
     /** After these a colleague must not go on with a job, whatever has become of it. */
-    private static final Set<String> RELEASES =
-            Set.of(AssigneePushes.PASSED_ON, AssigneePushes.TAKEN, AssigneePushes.WITHDRAWN, AssigneePushes.MERGED);
+    private static final Set<String> RELEASES = Set.of(
+            AssigneePushes.PASSED_ON,
+            AssigneePushes.TAKEN,
+            AssigneePushes.WITHDRAWN,
+            AssigneePushes.MERGED,
+            AppointmentNotifications.WORK + PRESENT_STATE);
 
     private static final int LATEST_TICKETS = 12;
 

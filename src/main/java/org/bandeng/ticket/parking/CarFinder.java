@@ -47,7 +47,7 @@ public class CarFinder {
                         .flatMap(homes -> of(ticket, plate, homes)));
     }
 
-    /** @param homes the households in which the plate is registered */
+    /** A plate, and the households in which it is registered. */
     public Mono<Car> of(Ticket ticket, String plate, List<Household> homes) {
         return Flux.fromIterable(homes)
                 .concatMap(home -> Flux.fromIterable(home.occupantsWith(Set.of(SearchKey.plate(plate))))

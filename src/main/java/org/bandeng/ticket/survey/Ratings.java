@@ -17,7 +17,7 @@ public record Ratings(List<Rating> all, int mark) {
             (select min(score) from (select distinct on (resident_id) score from survey
                 where ticket_id = t.id and score is not null order by resident_id, id desc) latest)""";
 
-    /** @param resolver the person whose resolution was rated; null if that is unknown */
+    /** A score, and the person whose resolution was rated; null if that is unknown. */
     public record Rating(int score, @Nullable StaffId resolver) {}
 
     public List<Integer> scores() {

@@ -35,7 +35,7 @@ class AssigneeAdvice {
                 .map(all -> new Assignees(roles, all, dialogs.release().calendar(), LocalDateTime.now(clock))));
     }
 
-    /** @param back the day of return; null unless they are on leave */
+    /** Somebody to choose, with their day of return if they are on leave. */
     public record Assignee(
             String titles,
             boolean onDuty,

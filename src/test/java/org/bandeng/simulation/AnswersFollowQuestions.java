@@ -28,7 +28,9 @@ final class AnswersFollowQuestions implements Invariant {
         boolean isIn(Arrival arrival, TicketState ticket) {
             return switch (this) {
                 case SURVEY -> arrival.wording().asksForRating() || (arrival.template() && !ticket.isOpen());
-                case VISIT -> ticket.proposal() != null && arrival.wording().names(ticket.proposal());
+                case VISIT ->
+                    ticket.proposal() != null
+                            && (arrival.template() || arrival.wording().names(ticket.proposal()));
                 case OFFER -> true;
             };
         }

@@ -41,7 +41,7 @@ final class AssigneeSteps {
                         .with(Move.VISITS)
                         .does(move -> !move.says(move.number() + " " + move.spokenVisit() + "上门")
                                 .isEmpty()),
-                own("confirm-visit", 12, AssigneeSteps::isAsked, "schedule/visit-agreed")
+                own("confirm-visit", 24, AssigneeSteps::isAsked, "schedule/visit-agreed")
                         .does(move -> move.tapsOffered("appointment-confirm", "这个时间可以")),
                 own("call-off-visit", 2, TicketState::hasVisit, "schedule/visit-cancelled")
                         .does(move -> command(move, "取消上门", "")),
@@ -55,7 +55,7 @@ final class AssigneeSteps {
     private static List<StepKind> onPhonePage() {
         return List.of(
                 own("page-accept", 4, TicketState::isOffered, "accept").does(move -> submits(move, "accept")),
-                own("page-decline", 1, ticket -> !ticket.is("waiting"), "decline|escalate")
+                own("page-decline", 2, ticket -> !ticket.is("waiting"), "decline|escalate")
                         .does(move -> submits(move, "decline", "words=我这几天在外地")),
                 own("page-propose-visit", 3, ticket -> true, "schedule")
                         .with(Move.VISITS)
@@ -73,7 +73,7 @@ final class AssigneeSteps {
         String[] stewards = Person.codes(Person.Role.STEWARD);
         return List.of(
                 StepKind.of("take-leave", 2).by(stewards).with("1", "3", "9").does(AssigneeSteps::takesLeave),
-                StepKind.of("end-leave", 1).by(stewards).does(move -> {
+                StepKind.of("end-leave", 2).by(stewards).does(move -> {
                     move.town().grantsLeave(move.actor(), move.town().now());
                     return !move.says("销假").isEmpty();
                 }));

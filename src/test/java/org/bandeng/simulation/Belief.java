@@ -90,7 +90,7 @@ final class Belief {
     void looksUp(TicketState ticket, String actualPlace) {
         open = ticket.isOpen();
         place = actualPlace;
-        visit = ticket.visit();
+        visit = ticket.hasVisit() ? ticket.visit() : null;
         assignee = ticket.assignee();
         learnDeadline(ticket);
     }

@@ -23,6 +23,7 @@ final class DeadlinesFollowTheRules implements Invariant {
 
     private static final int URGENT_HOURS = 4;
     private static final int TODAY_HOURS = 12;
+    private static final int BLOCKED_CAR_MINUTES = 60;
     private static final int WORKING_DAY_MINUTES = 390;
     private static final int HOURS_AFTER_VISIT = 4;
     private static final String RESTARTS =
@@ -81,8 +82,7 @@ final class DeadlinesFollowTheRules implements Invariant {
 
     private Set<LocalDateTime> possibleLimits(TicketState ticket, Outcome outcome) {
         LocalDateTime now = outcome.now();
-        Predicate<LocalDateTime> counts = time ->
-                ticket.urgent() || (ticket.today() ? outcome.town().isStaffed(ticket, time) : OfficeHours.isOpen(time));
+        Predicate<LocalDateTime> counts = countedTime(ticket, outcome.town());
         Set<LocalDateTime> possible = new HashSet<>(limits.getOrDefault(ticket.id(), Set.of()));
         boolean paused = List.of("resident", "parts").contains(ticket.waitsFor());
         if (paused) {
@@ -99,11 +99,11 @@ final class DeadlinesFollowTheRules implements Invariant {
             }
             pausedWithVisit.remove(ticket.id());
         }
+        if (outcome.had(ticket, "dispatch/carried-on")) {
+            possible.addAll(limits.getOrDefault(outcome.subject(), Set.of()));
+        }
         if (outcome.had(ticket, RESTARTS)) {
-            int usual =
-                    ticket.category().equals("policy-question") ? WORKING_DAY_MINUTES : HOURS.get(ticket.level()) * 60;
-            int minutes = ticket.urgent() ? URGENT_HOURS * 60 : ticket.today() ? TODAY_HOURS * 60 : usual;
-            possible.add(end(now, minutes, ticket, counts));
+            possible.add(end(now, limitMinutes(ticket), ticket, counts));
         }
         // A limit that has passed behind a visit would escalate the ticket at once, so some time is left to agree on
         // another.
@@ -117,6 +117,16 @@ final class DeadlinesFollowTheRules implements Invariant {
             possible.add(end(now, HOURS_AFTER_VISIT * 60L, ticket, counts));
         }
         return possible;
+    }
+
+    private static Predicate<LocalDateTime> countedTime(TicketState ticket, Town town) {
+        return time -> ticket.urgent() || (ticket.today() ? town.isStaffed(ticket, time) : OfficeHours.isOpen(time));
+    }
+
+    private static int limitMinutes(TicketState ticket) {
+        int usual = ticket.category().equals("policy-question") ? WORKING_DAY_MINUTES : HOURS.get(ticket.level()) * 60;
+        int today = ticket.category().equals("parking") ? BLOCKED_CAR_MINUTES : TODAY_HOURS * 60;
+        return ticket.urgent() ? URGENT_HOURS * 60 : ticket.today() ? today : usual;
     }
 
     /** The limit of a matter for today runs by the clock, but ends while somebody works and leaves them up to four hours. */

@@ -22,6 +22,7 @@ final class Handset {
     private final Clock clock;
     private final Set<Phone.Line> read = Collections.newSetFromMap(new IdentityHashMap<>());
     private final List<Arrival> unread = new ArrayList<>();
+    private String lastMessage = "";
 
     Handset(TestProgram program, Phone phone) {
         this.phone = phone;
@@ -66,7 +67,17 @@ final class Handset {
                 .filter(read::add)
                 .forEach(line -> arrived.addAll(
                         Arrival.split(line.text(), line.from().equals("template"), LocalDateTime.now(clock))));
+        arrived.forEach(arrival -> lastMessage = arrival.text());
         return arrived;
+    }
+
+    /** Returns the number of a choice in the last message, if that is a numbered menu about the ticket. */
+    Optional<String> numberOf(TicketState ticket, String caption) {
+        return Arrival.about(lastMessage, ticket)
+                .lines()
+                .filter(line -> line.endsWith(". " + caption))
+                .map(line -> line.substring(0, 1))
+                .findFirst();
     }
 
     /** Returns the id of a choice in the latest menu about the ticket that has it. */

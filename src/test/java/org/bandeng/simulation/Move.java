@@ -2,7 +2,6 @@ package org.bandeng.simulation;
 
 import java.time.LocalDateTime;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A step whose actor and ticket have been looked up. A kind of step without one of them must not ask for it. */
@@ -20,10 +19,6 @@ record Move(Town town, Person actor, TicketState ticket, String value, Map<Strin
 
     String says(String words) {
         return town.says(actor, words);
-    }
-
-    String taps(String choice, String caption) {
-        return town.taps(actor, choice, caption);
     }
 
     /** Sends a form of the ticket's page in the inbox. */
@@ -54,8 +49,6 @@ record Move(Town town, Person actor, TicketState ticket, String value, Map<Strin
 
     /** Taps a choice of the latest message about the ticket that has reached the actor with it. */
     boolean tapsOffered(String command, String caption) {
-        Optional<String> choice = town.offeredChoice(actor, ticket, command);
-        choice.ifPresent(id -> taps(id, caption));
-        return choice.isPresent();
+        return town.chooses(actor, ticket, command, caption).isPresent();
     }
 }

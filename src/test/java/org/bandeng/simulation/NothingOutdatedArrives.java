@@ -34,21 +34,31 @@ final class NothingOutdatedArrives implements Invariant {
         Wording wording = new Wording(message.text(), message.at());
         Belief belief = new Belief();
         belief.read(wording, ticket, ticket.place());
-        Map<String, Boolean> faults = new LinkedHashMap<>();
+        Map<String, Boolean> faults = outdatedTimes(belief, ticket, now);
         faults.put(
                 "an offer that is gone",
                 wording.offersJob() && !(ticket.isOffered() && ticket.assignee() == message.to()));
         faults.put("a result that was taken back", wording.asksForRating() && ticket.isOpen());
-        faults.put("a former place", belief.place != null && !ticket.place().startsWith(belief.place));
+        // Whoever loses a job may not learn more of it, and knows it by the place that it had.
+        faults.put(
+                "a former place",
+                belief.place != null
+                        && !wording.releasesAssignee()
+                        && !ticket.place().startsWith(belief.place));
+        faults.put(
+                "a former proposal",
+                wording.asksForVisit() && (ticket.proposal() == null || !wording.names(ticket.proposal())));
+        return faults;
+    }
+
+    private static Map<String, Boolean> outdatedTimes(Belief belief, TicketState ticket, LocalDateTime now) {
+        Map<String, Boolean> faults = new LinkedHashMap<>();
         faults.put(
                 "a former visit",
                 belief.visit != null
                         && !(ticket.hasVisit()
                                 && belief.visit.equals(ticket.visit())
                                 && ticket.visitEnd().isAfter(now)));
-        faults.put(
-                "a former proposal",
-                wording.asksForVisit() && (ticket.proposal() == null || !wording.names(ticket.proposal())));
         faults.put(
                 "a former time to accept",
                 belief.acceptBy != null && !(ticket.isOffered() && belief.acceptBy.covers(ticket.due())));

@@ -60,7 +60,7 @@ final class OfficeSteps {
                 clerk("merge", 3, TicketState::isOpen, "merge")
                         .with(StepKind.OTHER_TICKET)
                         .does(OfficeSteps::merges),
-                clerk("unmerge", 2, ticket -> ticket.is("merged"), "unmerge").does(move -> move.submits("unmerge")),
+                clerk("unmerge", 4, ticket -> ticket.is("merged"), "unmerge").does(move -> move.submits("unmerge")),
                 clerk("undo", 50, ticket -> true, ".*").does(move -> move.submits("undo")),
                 clerk("note", 2, ticket -> ticket.isOpen() && ticket.reporter() != null, "note")
                         .does(OfficeSteps::notes),

@@ -42,7 +42,12 @@ final class ReportsAreKept implements Invariant {
             return "loses priority";
         }
         if (!merges) {
-            return successors.stream().anyMatch(each -> each.stairwell().equals(before.stairwell())) ? "" : "moves";
+            // Staff can merge reports of two places. Such a report goes back to its own.
+            return successors.stream()
+                            .anyMatch(
+                                    each -> each.stairwell().equals(before.stairwell()) || outcome.had(each, "unmerge"))
+                    ? ""
+                    : "moves";
         }
         boolean hasVisit = before.reporter() == person && before.comingVisit(outcome.now()) != null;
         return hasVisit && successors.stream().allMatch(each -> each.visit() == null && each.proposal() == null)

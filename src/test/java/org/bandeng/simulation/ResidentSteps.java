@@ -2,7 +2,6 @@ package org.bandeng.simulation;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -55,9 +54,9 @@ final class ResidentSteps {
                 own("ask-visit", 6, TicketState::isOpen, "schedule")
                         .with(Move.VISITS)
                         .does(move -> writes(move, move.spokenVisit() + "来吧")),
-                own("agree-visit", 14, ResidentSteps::isAsked, "schedule/visit-agreed")
+                own("agree-visit", 30, ResidentSteps::isAsked, "schedule/visit-agreed")
                         .does(move -> move.tapsOffered("appointment-confirm", "这个时间可以")),
-                own("refuse-visit", 2, ResidentSteps::isAsked, "schedule/visit-declined")
+                own("refuse-visit", 14, ResidentSteps::isAsked, "schedule/visit-declined")
                         .does(move -> move.tapsOffered("appointment-decline", "这个时间不行")),
                 own("counter-visit", 8, ResidentSteps::isAsked, "schedule|add")
                         .does(move -> answered(move.says(COUNTER_PROPOSAL))),
@@ -155,9 +154,9 @@ final class ResidentSteps {
     }
 
     private static boolean rates(Move move) {
-        Optional<String> choice =
-                move.town().offeredChoice(move.actor(), move.ticket(), "rate:" + move.number() + ":" + move.value());
-        String answer = choice.map(id -> move.taps(id, move.value())).orElse("");
+        String answer = move.town()
+                .chooses(move.actor(), move.ticket(), "rate:" + move.number() + ":" + move.value(), move.value())
+                .orElse("");
         if (answer.contains("回复“没有”")) {
             move.says(move.value().equals("2") ? "三楼的还是不亮" : "没有");
         }

@@ -76,18 +76,22 @@ final class SomebodyHasTheJob implements Invariant {
                 "a job is offered to somebody who is away",
                 ticket.isOffered()
                         && town.isAway(ticket.assignee(), outcome.now())
-                        && ((!byHand && (before == ticket || before.assignee() != ticket.assignee()))
+                        && ((!byHand && (outcome.had(ticket, "open") || before.assignee() != ticket.assignee()))
                                 || (outcome.step().kind().equals("take-leave")
                                         && outcome.actor() == ticket.assignee())));
-        LocalDateTime promised = before == ticket || !ticket.due().equals(before.due()) ? ticket.due() : null;
-        faults.put(
-                "an hour is promised at which nobody works",
-                promised != null
-                        && !ticket.urgent()
-                        && !ticket.is("waiting")
-                        && ticket.visit() == null
-                        && Stream.of(promised, promised.minusMinutes(1))
-                                .noneMatch(time -> town.isStaffed(ticket, time)));
+        faults.put("an hour is promised at which nobody works", promisesEmptyHour(ticket, outcome));
         return faults;
+    }
+
+    /** People choose the end of a hold and the time of a visit themselves. */
+    private static boolean promisesEmptyHour(TicketState ticket, Outcome outcome) {
+        LocalDateTime due = ticket.due();
+        return (outcome.had(ticket, "open")
+                        || !due.equals(outcome.former(ticket).due()))
+                && !ticket.urgent()
+                && !ticket.is("waiting")
+                && ticket.visit() == null
+                && Stream.of(due, due.minusMinutes(1))
+                        .noneMatch(time -> outcome.town().isStaffed(ticket, time));
     }
 }

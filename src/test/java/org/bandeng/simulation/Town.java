@@ -119,8 +119,12 @@ final class Town {
         return arrived;
     }
 
-    Optional<String> offeredChoice(Person person, TicketState ticket, String start) {
-        return phones.get(person).offeredChoice(ticket, start);
+    /** Takes a choice that has reached a person: by a tap, or else by its number. Returns the answer; empty if there is no such choice. */
+    Optional<String> chooses(Person person, TicketState ticket, String start, String caption) {
+        Handset phone = phones.get(person);
+        return phone.offeredChoice(ticket, start)
+                .map(choice -> noted(person, caption, phone.taps(choice, caption)))
+                .or(() -> phone.numberOf(ticket, caption).map(number -> says(person, number)));
     }
 
     void loses(Person person) {
@@ -152,10 +156,6 @@ final class Town {
 
     String says(Person person, String words) {
         return noted(person, words, phones.get(person).says(words));
-    }
-
-    String taps(Person person, String choice, String caption) {
-        return noted(person, caption, phones.get(person).taps(choice, caption));
     }
 
     void unfollows(Person person) {

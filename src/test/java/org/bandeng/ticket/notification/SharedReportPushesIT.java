@@ -1,0 +1,65 @@
+package org.bandeng.ticket.notification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.bandeng.community.StaffMember.Role;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.ChangeReason;
+import org.bandeng.ticket.SharedTickets;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRelations;
+import org.junit.jupiter.api.Test;
+
+/** The pushes that residents' ratings and shared reports cause. */
+class SharedReportPushesIT extends PushStories {
+
+    @Test
+    void aFormerResolverReadsWhyWithoutNumbers() {
+        Colleague resolver = colleague(Role.STEWARD, null);
+        TicketNumber number = report(false);
+        assign(number, resolver);
+        change(number, TicketAction.ACCEPT, Actor.steward(resolver.id()), "");
+        change(number, TicketAction.RESOLVE, Actor.steward(resolver.id()), "劝过了");
+
+        service.change(
+                        number,
+                        TicketCommand.of(TicketAction.REOPEN, Actor.RESIDENT, WORDS)
+                                .because(ChangeReason.NOT_FIXED))
+                .then(service.change(
+                        number,
+                        TicketCommand.of(TicketAction.ADD, Actor.RESIDENT, WORDS)
+                                .because(ChangeReason.RATED)))
+                .block();
+
+        Map<String, String> pushes = pushes(resolver, number);
+        assertThat(List.of(pushes.get("work-passed-on"), pushes.get("work-added")))
+                .allSatisfy(text -> assertThat(text).contains("砸墙").doesNotContain("13987654321", PHONE));
+    }
+
+    @Test
+    void onlyTheAssigneeHearsOfSharedReports() {
+        Colleague assignee = colleague(Role.STEWARD, null);
+        Colleague other = colleague(Role.DISPATCHER, null);
+        TicketNumber kept = report(false);
+        TicketNumber duplicate = report(false);
+        assign(kept, assignee);
+        TicketRelations relations = program.bean(TicketRelations.class);
+
+        relations
+                .merge(duplicate, ticket(duplicate).version(), kept, dispatcher.staff())
+                .block();
+        program.bean(SharedTickets.class)
+                .unfollow(kept, ticket(duplicate).resident(), WORDS)
+                .block();
+        relations.unmerge(duplicate, dispatcher.staff()).block();
+
+        assertThat(pushes(assignee, kept).get("work-added"))
+                .contains("并到了您的", "砸墙", "自己那份不用办", "分出去")
+                .doesNotContain(PHONE);
+        assertThat(pushes(other, kept)).doesNotContainKey("work-added");
+    }
+}

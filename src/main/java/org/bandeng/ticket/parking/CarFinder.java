@@ -47,7 +47,7 @@ public class CarFinder {
                         .flatMap(homes -> of(ticket, plate, homes)));
     }
 
-    /** A plate, and the households in which it is registered. */
+    /** Describes a plate that is registered in the given households. */
     public Mono<Car> of(Ticket ticket, String plate, List<Household> homes) {
         return Flux.fromIterable(homes)
                 .concatMap(home -> Flux.fromIterable(home.occupantsWith(Set.of(SearchKey.plate(plate))))

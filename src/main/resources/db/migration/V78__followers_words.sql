@@ -1,6 +1,14 @@
 alter table ticket_follower add column words text not null default '';
 comment on column ticket_follower.words is 'What they reported when they joined. It opens their own ticket if the reporter leaves.';
 
+create table ticket_former_follower (
+    ticket_id   bigint not null references ticket on delete cascade,
+    resident_id bigint not null references resident on delete cascade,
+    primary key (resident_id, ticket_id)
+);
+create index ticket_former_follower_of_ticket on ticket_former_follower (ticket_id);
+comment on table ticket_former_follower is 'Their words stay in the history, where an erasure must find them';
+
 alter table ticket add column merged_parking text[] not null default '{}';
 comment on column ticket.merged_parking is 'The plates, bays and chargers that it has only from tickets that were merged into it';
 

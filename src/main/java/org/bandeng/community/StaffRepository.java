@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.DirectoryCache.Part;
@@ -218,23 +217,14 @@ public class StaffRepository implements PersonalDataStore {
     }
 
     /**
-     * Returns the active staff, except stewards, who get pushes in WeChat or 企业微信. Those on leave are left out, but dispatchers
-     * only while another is there, because somebody must hear of an emergency.
+     * Returns the active staff, except stewards, who get pushes in WeChat or 企业微信. Those on leave are left out, except
+     * dispatchers, because nobody else may hear of an emergency in their area.
      */
     public Flux<StaffMember> findOfficeStaffWithPushes() {
-        return findActive()
+        return leaves.all().flatMapMany(away -> findActive()
                 .filter(member -> member.role() != StaffMember.Role.STEWARD && member.recipient() != null)
-                .collectList()
-                .flatMapMany(office -> leaves.all().flatMapIterable(away -> toAlert(office, away)));
-    }
-
-    private List<StaffMember> toAlert(List<StaffMember> office, Leaves away) {
-        LocalDate today = LocalDate.now(clock);
-        Predicate<StaffMember> present = member -> !away.isAway(member.id(), today);
-        Predicate<StaffMember> dispatcher = member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER);
-        return office.stream()
-                .filter(office.stream().anyMatch(present.and(dispatcher)) ? present : present.or(dispatcher))
-                .toList();
+                .filter(member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER)
+                        || !away.isAway(member.id(), LocalDate.now(clock))));
     }
 
     /** Finds active staff with this name who can be notified. */

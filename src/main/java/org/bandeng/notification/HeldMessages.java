@@ -48,7 +48,7 @@ public class HeldMessages {
     public Flux<HeldMessage> findWaiting(ResidentId resident) {
         String waiting = "d.resident_id = :resident and " + WAITING;
         return lateMessages
-                .checkAll(waiting, waitingNow(resident))
+                .checkFirst(MOST, waiting, waitingNow(resident))
                 .thenMany(Flux.defer(() -> find(waiting, waitingNow(resident))));
     }
 

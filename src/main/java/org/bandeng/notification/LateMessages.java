@@ -55,9 +55,12 @@ class LateMessages {
                                         : now.text())));
     }
 
-    /** Checks the messages whose delivery {@code d} meets a condition. */
-    Mono<Void> checkAll(String condition, SqlParameters parameters) {
-        return find(condition, parameters).concatMap(this::check).then();
+    /** Checks the messages whose delivery {@code d} meets a condition, in the order of a reply, until enough of them have passed. */
+    Mono<Void> checkFirst(int enough, String condition, SqlParameters parameters) {
+        return find(condition, parameters)
+                .concatMap(this::check, 0)
+                .take(enough)
+                .then();
     }
 
     /** A person's 明天 is true for the time of writing, so the reader needs that time. */
@@ -73,7 +76,7 @@ class LateMessages {
                                    select n.notice from message n join delivery e on e.message_id = n.id
                                    where n.ticket_id = m.ticket_id and n.resident_id = m.resident_id and n.id > m.id
                                      and n.author = 'system' and n.media_id is null and e.status <> 'failed') as later
-                        from delivery d join message m on m.id = d.message_id where %s order by m.id""".formatted(condition), parameters)
+                        from delivery d join message m on m.id = d.message_id where %s order by d.urgent desc, d.unasked, m.id""".formatted(condition), parameters)
                 .collectList()
                 .flatMapIterable(rows -> rows);
     }

@@ -158,7 +158,7 @@ public class NotificationService {
     public Mono<Void> eraseCopies(long ticketId, long ticketNumber) {
         return sql.execute("""
                 update message set content = '', facts = '{}'
-                where ticket_id = $1 and notice like 'work-%'
+                where ticket_id = $1 and notice like 'work-%' or notice = 'work-added' and facts ->> 'number' = $2::text
                     or (kind = 'sealed' or notice like 'work-referral-%') and facts ->> 'ticket.number' = $2::text""", ticketId, ticketNumber);
     }
 

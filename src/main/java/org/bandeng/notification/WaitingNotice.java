@@ -30,8 +30,18 @@ public record WaitingNotice(
         Instant writtenAt,
         List<String> later) {
 
-    /** The facts that may hold a person's own words. */
-    private static final List<String> QUOTED = List.of("note", "summary", "text", "title");
+    /** The facts that may hold a person's own words, or a name such as 光明天桥. */
+    private static final List<String> QUOTED = List.of(
+            "note",
+            "summary",
+            "text",
+            "title",
+            "name",
+            "place",
+            "ticket.title",
+            "ticket.place",
+            "ticket.office",
+            "staff.name");
 
     public String fact(String key) {
         return facts.getOrDefault(key, "");
@@ -47,7 +57,7 @@ public record WaitingNotice(
                 replaced.put(fact(key), value);
             }
         });
-        return with(all, rewritten(replaced, UnaryOperator.identity()));
+        return with(all, rewritten(text, replaced, UnaryOperator.identity()));
     }
 
     /** Returns a copy that names dates in place of words such as 明天. */
@@ -55,8 +65,8 @@ public record WaitingNotice(
         UnaryOperator<String> dated = words -> RelativeDays.toDates(words, written);
         Map<String, String> quotes = quotes(RelativeDays::withoutThoseBeforeDates);
         Map<String, String> all = new HashMap<>(facts);
-        all.replaceAll((key, value) -> quotes.getOrDefault(value, dated.apply(value)));
-        return with(all, rewritten(quotes, dated));
+        all.replaceAll((key, value) -> rewritten(value, quotes, dated));
+        return with(all, rewritten(text, quotes, dated));
     }
 
     /** A note that begins with the ticket's status is our own wording. */
@@ -71,7 +81,7 @@ public record WaitingNotice(
     }
 
     /** Replaces in one pass, the longest first, so that a place inside a person's words stays as they wrote it. */
-    private String rewritten(Map<String, String> replaced, UnaryOperator<String> between) {
+    private static String rewritten(String text, Map<String, String> replaced, UnaryOperator<String> between) {
         if (replaced.isEmpty()) {
             return between.apply(text);
         }

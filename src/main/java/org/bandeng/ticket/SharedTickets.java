@@ -1,10 +1,14 @@
 package org.bandeng.ticket;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.history.Attachments;
+import org.bandeng.conversation.history.WrittenTexts;
 import org.bandeng.ticket.TicketStore.Follower;
 import org.bandeng.ticket.routing.AssignmentPolicy;
 import org.springframework.stereotype.Service;
@@ -29,6 +33,7 @@ public class SharedTickets {
     private final Reassignments reassignments;
     private final PlaceRepository places;
     private final Attachments attachments;
+    private final WrittenTexts written;
 
     /**
      * Withdraws a follower's own report. The ticket goes on, and its assignee reads the words.
@@ -70,8 +75,9 @@ public class SharedTickets {
                         .flatMapIterable(own -> own)
                         .concatMap(own -> merges.unmerge(own.number(), Actor.SYSTEM))
                         .concatMap(own -> raiseTo(shared, own))
-                        .then(Mono.defer(
-                                () -> store.removeAllFollowers(shared.id()).collectList()))
+                        .then(Mono.defer(() -> store.removeAllFollowers(shared.id())
+                                .collectList()
+                                .flatMap(joined -> withAdditions(joined, shared))))
                         .filter(joined -> !joined.isEmpty())
                         .flatMap(joined -> openFor(joined, shared))
                         .then(Mono.defer(() -> service.lockAndLoad(shared.number()))))
@@ -92,6 +98,30 @@ public class SharedTickets {
             return priorities.raiseAlarm(own.number(), Actor.SYSTEM, shared.title(), AssignmentPolicy::anew);
         }
         return priorities.raiseTo(own, shared.labels().priority(), Actor.SYSTEM);
+    }
+
+    /** The history does not say which follower has added something, so only words that stand in their own messages go with them. */
+    private Mono<List<Follower>> withAdditions(List<Follower> followers, Ticket shared) {
+        return tickets.history(shared)
+                .filter(event -> event.actor().equals(Actor.NEIGHBOUR) && event.cause() == null)
+                .filter(event -> event.action() == TicketAction.JOIN || event.action() == TicketAction.ADD)
+                .collectList()
+                .flatMapMany(said -> Flux.fromIterable(followers)
+                        .concatMap(each ->
+                                written.by(each.resident()).collectList().map(own -> withWords(each, said, own))))
+                .collectList();
+    }
+
+    private static Follower withWords(Follower follower, List<TicketEvent> said, List<String> own) {
+        Stream<String> added = said.stream()
+                .filter(event -> !event.at().isBefore(follower.at()))
+                .map(TicketEvent::note)
+                .filter(note -> !follower.words().contains(note) && own.stream().anyMatch(text -> text.contains(note)));
+        String words = Stream.concat(Stream.of(follower.words()), added)
+                .filter(each -> !each.isBlank())
+                .distinct()
+                .collect(Collectors.joining("；"));
+        return new Follower(follower.ticket(), follower.resident(), follower.at(), words);
     }
 
     /** The earliest follower becomes the reporter. The ticket has their words, and no more of the place than they have seen. */
@@ -120,8 +150,14 @@ public class SharedTickets {
                         .last(opened));
     }
 
-    /** Whoever had the shared ticket is offered this one. A time to accept that is running does not start again. */
+    /** Whoever had the shared ticket is offered this one, unless they are away or it cannot wait for them. A time to accept that is running does not start again. */
     private static Assignment sameAssignee(Ticket shared, AssignmentPolicy policy) {
+        Optional<Assignment> other = shared.countsElapsedTime() || policy.isAway(shared.assignee())
+                ? policy.forToday(shared)
+                : Optional.empty();
+        if (other.isPresent()) {
+            return other.get();
+        }
         Assignment anew = policy.restartDeadlines(shared.withStatus(TicketStatus.DISPATCHED));
         return shared.allows(TicketAction.ACCEPT) && !shared.isOverdue(policy.now())
                 ? anew.noLaterThan(shared.assignment())

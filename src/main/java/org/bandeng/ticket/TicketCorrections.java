@@ -27,6 +27,7 @@ public class TicketCorrections {
     private final TicketService service;
     private final Reassignments reassignments;
     private final SharedTickets shared;
+    private final MergedTickets merges;
     private final TransactionalOperator transaction;
 
     /**
@@ -124,14 +125,17 @@ public class TicketCorrections {
     /**
      * Stores the plate, bay or charger that the reporter has named, and adds their words.
      *
-     * @param adds whether the ticket's numbers stay beside the new ones
+     * @param adds whether the reporter's numbers stay beside the new ones, as those of neighbours always do
      * @return the ticket; empty if it was withdrawn or merged
      */
     public Mono<Ticket> noteParking(TicketNumber number, ParkingDetails said, boolean adds, String words) {
         return transaction.transactional(service.lockAndLoad(number)
                 .filter(ticket -> ticket.allows(TicketAction.ADD))
-                .map(ticket -> ticket.withParking(
-                        adds ? ticket.parking().plus(said) : ticket.parking().replacedBy(said)))
+                .flatMap(ticket -> merges.asSeenByReporter(ticket)
+                        .map(Ticket::parking)
+                        .map(own -> (adds ? own.plus(said) : own.replacedBy(said))
+                                .plus(ticket.parking().without(own.values())))
+                        .map(ticket::withParking))
                 .flatMap(ticket -> service.execute(ticket, TicketCommand.of(TicketAction.ADD, Actor.RESIDENT, words))));
     }
 

@@ -22,6 +22,10 @@ public class TicketDataStore implements PersonalDataStore {
     private final Sql sql;
     private final PlaceRepository places;
 
+    /** Everybody who follows a ticket, or has followed it. */
+    private static final String FOLLOWED =
+            "(select ticket_id, resident_id from ticket_follower union select ticket_id, resident_id from ticket_former_follower)";
+
     /** An erased resident's ticket that is no longer open. */
     public record EndedTicket(
             long id,
@@ -35,6 +39,7 @@ public class TicketDataStore implements PersonalDataStore {
                 resident,
                 "delete from staff_correction where ticket_id in (select id from ticket where resident_id = $1)",
                 "delete from ticket_follower where resident_id = $1",
+                "delete from ticket_former_follower where resident_id = $1",
                 "update survey set comment = null where resident_id = $1");
     }
 
@@ -70,10 +75,10 @@ public class TicketDataStore implements PersonalDataStore {
     public Flux<RelatedTicket> relatedTo(ResidentId resident) {
         return sql.query(RelatedTicket.class, """
                 with own as (select id, merged_into from ticket where id in (
-                    select id from ticket where resident_id = $1 union select ticket_id from ticket_follower where resident_id = $1))
+                    select id from ticket where resident_id = $1 union select ticket_id from %s f where resident_id = $1))
                 select id, number, resident_id = $1 as own from ticket where id in (select id from own union select merged_into from own
                     union select other_id from ticket_link join own on ticket_id = own.id
-                    union select ticket_id from ticket_link join own on other_id = own.id)""", resident);
+                    union select ticket_id from ticket_link join own on other_id = own.id)""".formatted(FOLLOWED), resident);
     }
 
     /** Returns what the resident has said on their own tickets. */
@@ -113,16 +118,16 @@ public class TicketDataStore implements PersonalDataStore {
     public record NeighbourNote(
             long id, long ticketId, long number, String note, Instant at, List<Long> others, boolean commented) {}
 
-    /** Returns all followers' words on the tickets that a resident follows. */
+    /** Returns all followers' words on the tickets that a resident follows or has followed. */
     public Flux<NeighbourNote> neighbourNotesAround(ResidentId resident) {
         return sql.query(NeighbourNote.class, """
                 select e.id, e.ticket_id, t.number, e.note, e.at,
-                    array(select resident_id from ticket_follower where ticket_id = t.id and resident_id <> $1) as others,
+                    array(select resident_id from %1$s o where ticket_id = t.id and resident_id <> $1) as others,
                     exists (select 1 from survey s where s.ticket_id = t.id and s.resident_id = $1
                         and strpos(chr(10) || s.comment || chr(10), chr(10) || e.note || chr(10)) > 0) as commented
-                from ticket_follower f join ticket t on t.id = f.ticket_id join ticket_event e on e.ticket_id = t.id
+                from %1$s f join ticket t on t.id = f.ticket_id join ticket_event e on e.ticket_id = t.id
                 where f.resident_id = $1 and e.actor = 'neighbour' and e.type <> 'rate' and e.note <> ''
-                order by e.id""", resident);
+                order by e.id""".formatted(FOLLOWED), resident);
     }
 
     /** Erases the words of an event, in the caller's transaction. */

@@ -69,6 +69,9 @@ class TicketStore {
             Follower.class,
             "insert into ticket_follower (ticket_id, resident_id, joined_at, words) select ticket, resident, at, words from given");
 
+    private static final String REMEMBER_GONE =
+            "insert into ticket_former_follower select ticket_id, resident_id from gone on conflict do nothing";
+
     private final Sql sql;
     private final AtomicLong reservations = new AtomicLong();
 
@@ -164,14 +167,18 @@ class TicketStore {
     }
 
     Mono<Void> unfollow(TicketId ticket, ResidentId resident) {
-        return sql.execute("delete from ticket_follower where ticket_id = $1 and resident_id = $2", ticket, resident);
+        return sql.execute(
+                "with gone as (delete from ticket_follower where ticket_id = $1 and resident_id = $2 returning *) "
+                        + REMEMBER_GONE,
+                ticket,
+                resident);
     }
 
     /** Removes all followers and returns them, the earliest first. */
     Flux<Follower> removeAllFollowers(TicketId ticket) {
         return sql.query(Follower.class, """
-                with gone as (delete from ticket_follower where ticket_id = $1 returning *)
-                select ticket_id as ticket, resident_id as resident, joined_at as at, words from gone order by joined_at, resident_id""", ticket);
+                with gone as (delete from ticket_follower where ticket_id = $1 returning *), former as (%s)
+                select ticket_id as ticket, resident_id as resident, joined_at as at, words from gone order by joined_at, resident_id""".formatted(REMEMBER_GONE), ticket);
     }
 
     /** Notes which of a duplicate's plates, bays and chargers are new to the ticket that stays. */
@@ -230,9 +237,10 @@ class TicketStore {
         return sql.execute("""
                 with reporters as (
                     select id, resident_id from ticket where id = $2 or merged_into = $1
-                    union select id, f.resident_id from ticket join ticket_follower f on f.ticket_id = id where id = $2 or merged_into = $1)
-                delete from ticket_follower where ticket_id = $1 and joined_at >= $3 and resident_id in (
-                    select resident_id from reporters group by resident_id having bool_and(id = $2))""", target.id(), merged.id(), merged.updatedAt());
+                    union select id, f.resident_id from ticket join ticket_follower f on f.ticket_id = id where id = $2 or merged_into = $1),
+                gone as (delete from ticket_follower where ticket_id = $1 and joined_at >= $3 and resident_id in (
+                    select resident_id from reporters group by resident_id having bool_and(id = $2)) returning *)
+                """ + REMEMBER_GONE, target.id(), merged.id(), merged.updatedAt());
     }
 
     Mono<Void> link(TicketId one, TicketId other, Instant now) {

@@ -35,6 +35,15 @@ class WaitingNoticeTest {
     }
 
     @Test
+    void aNameIsNoDay() {
+        WaitingNotice notice =
+                notice("光明天桥，最晚明天办好", Map.of("ticket.place", "光明天桥")).withDates(WRITTEN);
+
+        assertThat(notice.text()).isEqualTo("光明天桥，最晚1月1日办好");
+        assertThat(notice.fact("ticket.place")).isEqualTo("光明天桥");
+    }
+
+    @Test
     void aNewPlaceLeavesQuotedWordsAlone() {
         WaitingNotice offer = notice("3号楼\n3号楼的灯坏了", Map.of("ticket.place", "3号楼", "summary", "3号楼的灯坏了"));
 

@@ -82,7 +82,7 @@ class SharedTicketsIT extends TownStories {
     void theReporterHearsThatNeighboursGoOn() {
         sharedLamp();
 
-        assertThat(first.says("撤回")).contains("撤回了", "邻居也报了").doesNotContain("不派人来");
+        assertThat(first.says("撤回")).contains("撤回了", "这一单不派人来", "邻居也报了");
     }
 
     @Test
@@ -144,6 +144,58 @@ class SharedTicketsIT extends TownStories {
         assertThat(ticket(duplicate).parking().plate()).isEqualTo("宁A22222");
         assertThat(jobPage(kept).select(".remark, img[src]")).isEmpty();
         hears(fitterZhao, "分出去另外办");
+    }
+
+    @Test
+    void aReporterCorrectsOnlyTheirOwnPlate() {
+        TicketNumber kept = first.reports("东门有车乱停，车牌宁A11111");
+        merge(second.reports("东门有辆白色面包车乱停，车牌宁A22222"), kept);
+
+        assertThat(first.says("车牌说错了，是宁A33333")).doesNotContain("22222");
+
+        assertThat(ticket(kept).parking().plate()).isEqualTo("宁A33333、宁A22222");
+    }
+
+    @Test
+    void aFollowersAdditionsGoWithTheirReport() {
+        TicketNumber lamp = sharedLamp();
+        second.says("编号" + lamp + " 是三楼拐角那一盏");
+
+        first.says("撤回");
+
+        assertThat(openTicketOf(second).summary()).contains("老人下楼", "三楼拐角").doesNotContain("602");
+    }
+
+    @Test
+    void aFollowersReportGoesToNobodyOnLeave() {
+        TicketNumber lamp = sharedLamp();
+        fitterZhao.says("接单 " + lamp);
+        fitterZhao.says("请假三天");
+
+        first.says("撤回");
+
+        assertThat(openTicketOf(second).assignee()).isNotEqualTo(zhao);
+        fitterZhao.says("销假");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anErasureFindsWordsOnAnothersTicket(boolean joined) {
+        TicketNumber lamp = toZhao(first.reports("5号楼2单元楼道灯不亮"));
+        if (joined) {
+            joins(second, JOINED);
+            second.says("撤回 " + lamp);
+        } else {
+            merge(second.reports(JOINED), lamp);
+        }
+        hears(fitterZhao, "老人下楼");
+
+        second.event("user_authorization_revoke", "");
+
+        await().until(() -> program.rows("""
+                select 1 from ticket t where number = %s and (
+                    exists (select from ticket_event where ticket_id = t.id and note like '%%老人下楼%%')
+                    or exists (select from message m where ticket_id = t.id and m::text like '%%老人下楼%%'))""".formatted(lamp)).isEmpty());
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.bandeng.ticket.notification;
 
 import java.util.List;
 import java.util.function.Predicate;
+import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketVisibility;
@@ -43,6 +44,17 @@ final class AlertAudience {
             chosen = each -> true;
         }
         return office.stream().filter(chosen).toList();
+    }
+
+    /** Leaves out those on leave, if a dispatcher who is there may see the ticket and can be reached. */
+    static List<Colleague> withoutLeave(Ticket ticket, List<Colleague> office, Predicate<StaffId> away) {
+        List<Colleague> present =
+                office.stream().filter(each -> !away.test(each.member().id())).toList();
+        boolean covered = reachesHandler(
+                present,
+                each -> each.member().role().isAtLeast(StaffMember.Role.DISPATCHER)
+                        && each.visibility().covers(ticket));
+        return covered ? present : office;
     }
 
     private static boolean reachesHandler(List<Colleague> office, Predicate<Colleague> among) {

@@ -4,9 +4,12 @@ import static org.bandeng.ticket.notification.AssigneePushes.DETAILS;
 import static org.bandeng.ticket.notification.AssigneePushes.OFFERED;
 import static org.bandeng.ticket.notification.AssigneePushes.UNASSIGNED;
 
+import java.time.Clock;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.LeaveRepository;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -52,6 +55,8 @@ class AssigneeNotifications {
     private final Attachments attachments;
     private final TicketViewers viewers;
     private final AssigneePushes pushes;
+    private final LeaveRepository leaves;
+    private final Clock clock;
 
     Mono<Void> send(TicketChange change) {
         TicketEvent event = change.event();
@@ -177,7 +182,11 @@ class AssigneeNotifications {
                 .concatMap(member -> viewers.visibilityOf(member)
                         .zipWhen(
                                 visibility -> canReach(Objects.requireNonNull(member.recipient())),
-                                (visibility, reachable) -> new AlertAudience.Colleague(member, visibility, reachable)));
+                                (visibility, reachable) -> new AlertAudience.Colleague(member, visibility, reachable)))
+                .collectList()
+                .flatMapMany(office -> leaves.all()
+                        .flatMapIterable(away -> AlertAudience.withoutLeave(
+                                event.ticket(), office, id -> away.isAway(id, LocalDate.now(clock)))));
     }
 
     private Mono<Boolean> canReach(ResidentId recipient) {

@@ -61,17 +61,23 @@ class AssigneePushes {
 
     /** Sends a notice to a colleague who gets pushes and may hear of the ticket. */
     Mono<Void> send(StaffMember member, String notice, Ticket ticket, TicketEvent event) {
-        return send(member, notice, ticket, event, "");
+        return send(member, notice, ticket, event, "", "");
     }
 
     /** Sends words about an event's ticket as {@link #ADDED}, by which an office has chosen the template, but with another text. */
     Mono<Void> sendAddition(StaffMember member, String wording, TicketEvent event, String words) {
-        TicketEvent worded = new TicketEvent(
-                event.id(), event.action(), event.actor(), event.ticket(), event.cause(), words, event.isPrivate());
-        return send(member, ADDED, event.ticket(), worded, wording);
+        return sendAddition(member, wording, event, words, "");
     }
 
-    private Mono<Void> send(StaffMember member, String notice, Ticket ticket, TicketEvent event, String wording) {
+    /** Likewise for the words of a duplicate. An erasure finds the push by that ticket's number. */
+    Mono<Void> sendAddition(StaffMember member, String wording, TicketEvent event, String words, String duplicate) {
+        TicketEvent worded = new TicketEvent(
+                event.id(), event.action(), event.actor(), event.ticket(), event.cause(), words, event.isPrivate());
+        return send(member, ADDED, event.ticket(), worded, wording, duplicate);
+    }
+
+    private Mono<Void> send(
+            StaffMember member, String notice, Ticket ticket, TicketEvent event, String wording, String duplicate) {
         Mono<Ticket> seen = viewers.asSeenBy(member, ticket)
                 .switchIfEmpty(
                         (notice.equals(UNASSIGNED) && ticket.urgent()) || notice.equals(NO_DANGER)
@@ -79,8 +85,8 @@ class AssigneePushes {
                                 : Mono.empty());
         return Mono.justOrEmpty(member.recipient())
                 .flatMap(resident -> viewers.visibilityOf(member)
-                        .flatMap(visibility ->
-                                seen.map(shown -> new Push(resident, visibility, notice, wording, shown, event))))
+                        .flatMap(visibility -> seen.map(
+                                shown -> new Push(resident, visibility, notice, wording, duplicate, shown, event))))
                 .flatMap(push ->
                         contactFacts(push).flatMap(contact -> nameIn(push).map(name -> message(push, contact, name))))
                 .flatMap(message -> outbox.put(message.toStaff(member.id())))
@@ -93,6 +99,7 @@ class AssigneePushes {
             TicketVisibility visibility,
             String notice,
             String wording,
+            String duplicate,
             Ticket ticket,
             TicketEvent event) {}
 
@@ -128,6 +135,9 @@ class AssigneePushes {
         if (push.notice.equals(MERGED)) {
             // The note of a merge is an arrow and the number of the ticket that stays.
             facts.put("number", push.event.note().replace("→ ", ""));
+        }
+        if (!push.duplicate.isEmpty()) {
+            facts.put("number", push.duplicate);
         }
         facts.put("text", formatter.visit(ticket, dialogs.notices()));
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));

@@ -51,7 +51,7 @@ public class MergeNotifications implements TicketListener {
                         .flatMap(tickets::byNumber)
                         .flatMap(duplicate -> merged
                                 ? pushes.sendAddition(
-                                        member, "work-merged-in", event, report(duplicate, dialogs.notices()))
+                                        member, "work-merged-in", event, report(duplicate, dialogs.notices()), number)
                                 : pushes.sendAddition(member, "work-unmerged", event, number)));
     }
 }

@@ -2,7 +2,6 @@ package org.bandeng.ticket.routing;
 
 import java.time.Instant;
 import java.time.LocalDateTime;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -10,7 +9,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.community.AreaRole;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -78,9 +76,9 @@ public record AssignmentPolicy(
 
     /** Returns the assignment to the community's dispatchers, which applies until the ticket is dispatched. */
     public Assignment atDispatchers(RoutingCriteria criteria) {
-        Routing.Limits limits = elapsedLimits(criteria).orElse(usualLimits(Level.COMMUNITY, criteria));
+        Routing.Limits limits = rules().elapsedLimits(criteria).orElse(rules().usualLimits(Level.COMMUNITY, criteria));
         Assignment assignment =
-                new Assignment(Level.COMMUNITY, office(Level.COMMUNITY, criteria), null, null, null, null);
+                new Assignment(Level.COMMUNITY, rules().office(Level.COMMUNITY, criteria), null, null, null, null);
         return deadlinesFor(criteria).assigned(assignment, limits, criteria.countsElapsedTime(), now);
     }
 
@@ -99,7 +97,7 @@ public record AssignmentPolicy(
     /** A matter for today must not lie with a closed office, so it goes to whoever would get an emergency there. */
     private Optional<Assignment> personOnDuty(RoutingCriteria criteria, Set<StaffId> asked) {
         RoutingCriteria pressing = criteria.asPressing();
-        return route(pressing)
+        return rules().route(pressing)
                 .flatMap(route ->
                         atLevel(route.level(), pressing, asked).or(() -> above(route.level(), pressing, asked)))
                 .filter(assignment -> assignment.assignee() != null && !asked.contains(assignment.assignee()))
@@ -110,7 +108,7 @@ public record AssignmentPolicy(
     /** Offers a ticket that lies with an office to somebody who is on duty now, from the level of its rule up to its own. */
     public Optional<Assignment> offer(Ticket ticket, PastOffers past) {
         RoutingCriteria criteria = RoutingCriteria.of(ticket);
-        return levelsOf(criteria, ticket.level())
+        return rules().levelsOf(criteria, ticket.level())
                 .filter(level -> ticket.status() == TicketStatus.DISPATCHED && past.allows(level))
                 .map(level ->
                         level == ticket.level() ? next(ticket, past.passed()) : atLevel(level, criteria, past.passed()))
@@ -129,7 +127,8 @@ public record AssignmentPolicy(
             return deadlines;
         }
         Set<StaffId> people = Stream.of(criteria, criteria.asPressing())
-                .flatMap(each -> levelsOf(each, Level.COMMUNITY).flatMap(level -> peopleAt(level, each)))
+                .flatMap(
+                        each -> rules().levelsOf(each, Level.COMMUNITY).flatMap(level -> rules().peopleAt(level, each)))
                 .collect(Collectors.toSet());
         return deadlines.within(new StaffedHours(deadlines.calendar(), roles, people));
     }
@@ -146,6 +145,11 @@ public record AssignmentPolicy(
         return Optional.of(anew(ticket)).filter(next -> !Objects.equals(next.assignee(), assignee));
     }
 
+    /** Returns whether somebody is on leave. */
+    public boolean isAway(@Nullable StaffId staff) {
+        return staff != null && roles.leaves().isAway(staff, local().toLocalDate());
+    }
+
     /** Returns the assignment that the ticket would get if it were reported now. */
     public Assignment anew(Ticket ticket) {
         RoutingCriteria criteria = RoutingCriteria.of(ticket);
@@ -153,7 +157,7 @@ public record AssignmentPolicy(
     }
 
     private Optional<RoutingDecision> byOwnRule(RoutingCriteria criteria) {
-        return route(criteria).flatMap(route -> {
+        return rules().route(criteria).flatMap(route -> {
             Optional<Assignment> here = atLevel(route.level(), criteria, Set.of());
             return here.isPresent()
                     ? here.map(assignment -> new RoutingDecision(assignment, ChangeReason.ROUTED))
@@ -171,7 +175,7 @@ public record AssignmentPolicy(
                         .reassigned(
                                 assignment.withDeadlines(
                                         null, null, ticket.assignment().limitAt()),
-                                limits(ticket.level(), criteria),
+                                rules().limits(ticket.level(), criteria),
                                 criteria.countsElapsedTime(),
                                 now));
     }
@@ -181,7 +185,7 @@ public record AssignmentPolicy(
         AssignmentPolicy anyTime =
                 new AssignmentPolicy(deadlines, directory, roles.ignoringDuty(), communityOffice, now);
         RoutingCriteria criteria = RoutingCriteria.of(ticket);
-        return anyTime.next(ticket, asked).or(() -> route(criteria)
+        return anyTime.next(ticket, asked).or(() -> rules().route(criteria)
                 .flatMap(route -> anyTime.atLevel(route.level(), criteria, asked))
                 .filter(assignment -> assignment.assignee() != null));
     }
@@ -223,12 +227,12 @@ public record AssignmentPolicy(
                     .or(() -> above(which, criteria))
                     .orElseGet(() -> atDispatchers(criteria));
         }
-        String office = same && which != Level.BUILDING ? ticket.office() : office(which, criteria);
+        String office = same && which != Level.BUILDING ? ticket.office() : rules().office(which, criteria);
         Instant resolveBy = same ? ticket.assignment().limitAt() : null;
         return deadlinesFor(criteria)
                 .reassigned(
                         new Assignment(which, office, assignee, null, null, resolveBy),
-                        limits(which, criteria),
+                        rules().limits(which, criteria),
                         criteria.countsElapsedTime(),
                         now);
     }
@@ -239,14 +243,14 @@ public record AssignmentPolicy(
                 .restarted(
                         ticket.assignment(),
                         ticket.status(),
-                        limits(ticket.level(), RoutingCriteria.of(ticket)),
+                        rules().limits(ticket.level(), RoutingCriteria.of(ticket)),
                         ticket.countsElapsedTime(),
                         now);
     }
 
     /** Returns the possible assignees for the ticket's place, nearest first. */
     public List<StaffMember> candidates(Ticket ticket) {
-        return roles.staffCovering(place(RoutingCriteria.of(ticket)), directory);
+        return roles.staffCovering(rules().place(RoutingCriteria.of(ticket)), directory);
     }
 
     private Optional<Assignment> above(Level level, RoutingCriteria criteria) {
@@ -257,40 +261,12 @@ public record AssignmentPolicy(
         Optional<Level> higher = routing().above(level);
         while (higher.isPresent()) {
             Optional<Assignment> assignment = atLevelAvoiding(higher.get(), criteria, declined);
-            if (assignment.isPresent() && hasPeople(higher.get(), criteria)) {
+            if (assignment.isPresent() && rules().hasPeople(higher.get(), criteria)) {
                 return assignment;
             }
             higher = routing().above(higher.get());
         }
         return Optional.empty();
-    }
-
-    /** The offices up to the community read the inbox. The street does only if somebody has its role. */
-    private boolean hasPeople(Level level, RoutingCriteria criteria) {
-        return level != Level.STREET || peopleAt(level, criteria).findAny().isPresent();
-    }
-
-    private Stream<StaffId> peopleAt(Level level, RoutingCriteria criteria) {
-        Reach reach = reach(level, criteria);
-        return titles(level, criteria, reach).stream()
-                .flatMap(List::stream)
-                .flatMap(title -> roles.holdersAt(title, reach, place(criteria), directory));
-    }
-
-    private Reach reach(Level level, RoutingCriteria criteria) {
-        return TradePolicy.isPackaged(level, role(level, criteria)) ? Reach.COMPOUND : Reach.OWN_AREA;
-    }
-
-    /** Returns the levels from that of the rule up to the given one. */
-    private Stream<Level> levelsOf(RoutingCriteria criteria, Level highest) {
-        Level lowest = route(criteria)
-                .map(Routing.Route::level)
-                .filter(level -> level.compareTo(highest) < 0)
-                .orElse(highest);
-        return EnumSet.range(lowest, highest).stream()
-                .filter(level -> level == lowest
-                        || level == highest
-                        || routing().levels().containsKey(level));
     }
 
     /** Assigns a level, preferring staff who have not declined. */
@@ -302,9 +278,9 @@ public record AssignmentPolicy(
 
     /** Returns the assignment at a level, or empty if it has neither an available assignee nor an office. */
     private Optional<Assignment> atLevel(Level level, RoutingCriteria criteria, Set<StaffId> asked) {
-        Place place = place(criteria);
-        Reach reach = reach(level, criteria);
-        StaffId assignee = titles(level, criteria, reach).stream()
+        Place place = rules().place(criteria);
+        Reach reach = rules().reach(level, criteria);
+        StaffId assignee = rules().titles(level, criteria, reach).stream()
                 .flatMap(equals ->
                         roles.onDutyFor(equals, reach, place, directory, deadlines.calendar(), local()).stream())
                 .map(StaffMember::id)
@@ -318,102 +294,14 @@ public record AssignmentPolicy(
         if (assignee == null && !hasOffice) {
             return Optional.empty();
         }
-        Assignment assignment = new Assignment(level, officeOf(assignee, level, criteria), assignee, null, null, null);
+        Assignment assignment =
+                new Assignment(level, rules().officeOf(assignee, level, criteria), assignee, null, null, null);
         return Optional.of(deadlinesFor(criteria)
-                .assigned(assignment, limits(level, criteria), criteria.countsElapsedTime(), now));
+                .assigned(assignment, rules().limits(level, criteria), criteria.countsElapsedTime(), now));
     }
 
-    /** Returns the groups of titles and names that are asked at a level, in their order. */
-    private List<List<String>> titles(Level level, RoutingCriteria criteria, Reach reach) {
-        Place place = place(criteria);
-        TradePolicy trades = new TradePolicy(routing(), roles, title -> roles.isHeldAt(title, reach, place, directory));
-        Optional<Routing.Route> rule = route(criteria).filter(route -> route.level() == level);
-        String role = rule.map(Routing.Route::role).orElse("");
-        // The compound's own role is that of the repairers, who answer no questions.
-        boolean enquiry =
-                level == Level.COMPOUND && rule.isPresent() && role.isEmpty() && EnquiryRoutes.appliesTo(criteria);
-        RequestKind kind = criteria.urgent() && !criteria.today()
-                ? criteria.kind().asEmergency(criteria.summary())
-                : criteria.kind();
-        List<List<String>> titles = rule.filter(route -> !route.makesException())
-                .filter(route -> !enquiry || kind.id().equals(EnquiryRoutes.CATEGORY))
-                .flatMap(route -> trades.chosenFor(kind))
-                .orElseGet(() -> enquiry ? trades.forEnquiry() : trades.usual(kind, level, role));
-        return criteria.urgent() && level == Level.COMPOUND ? trades.withResponders(titles) : titles;
-    }
-
-    /** A building has no office, so residents hear the assignee's own title. */
-    private String officeOf(@Nullable StaffId assignee, Level level, RoutingCriteria criteria) {
-        String office = office(level, criteria);
-        if (assignee == null
-                || level != Level.BUILDING
-                || !routing().settingsOf(level).office().isEmpty()) {
-            return office;
-        }
-        List<String> titles = roles.of(assignee).stream().map(AreaRole::role).toList();
-        return titles.contains(office) ? office : titles.get(0);
-    }
-
-    private String role(Level level, RoutingCriteria criteria) {
-        return route(criteria)
-                .filter(route -> route.level() == level && !route.role().isEmpty())
-                .map(Routing.Route::role)
-                .orElseGet(() -> routing().settingsOf(level).role());
-    }
-
-    private Routing.Limits limits(Level level, RoutingCriteria criteria) {
-        return elapsedLimits(criteria)
-                .or(() ->
-                        route(criteria).filter(route -> route.level() == level).map(Routing.Route::limits))
-                .orElseGet(() -> usualLimits(level, criteria));
-    }
-
-    private Routing.Limits usualLimits(Level level, RoutingCriteria criteria) {
-        return EnquiryRoutes.appliesTo(criteria)
-                ? EnquiryRoutes.workingDay(deadlines.calendar())
-                : routing().settingsOf(level).limits();
-    }
-
-    private Optional<Routing.Limits> elapsedLimits(RoutingCriteria criteria) {
-        return criteria.urgent()
-                ? Optional.of(routing().urgent())
-                : Optional.of(routing().today(criteria.category())).filter(limits -> criteria.today());
-    }
-
-    private Optional<Routing.Route> route(RoutingCriteria criteria) {
-        Place place = place(criteria);
-        List<String> around = place == null
-                ? List.of()
-                : directory.selfAndAncestors(place).stream()
-                        .flatMap(each -> directory.fullNamesOf(each).stream())
-                        .toList();
-        Optional<Routing.Route> written = routing()
-                .route(
-                        criteria.category(),
-                        around,
-                        criteria.urgent(),
-                        deadlines.calendar().isOpen(local()))
-                .or(() -> routing().routeByTrade(criteria.kind()));
-        boolean hasPropertyOffice = !office(Level.COMPOUND, criteria).equals(communityOffice);
-        return hasPropertyOffice ? EnquiryRoutes.forProperty(criteria, written).or(() -> written) : written;
-    }
-
-    private String office(Level level, RoutingCriteria criteria) {
-        Routing.LevelSettings levelSettings = routing().settingsOf(level);
-        Place place = place(criteria);
-        String fallback =
-                switch (level) {
-                    case BUILDING -> role(level, criteria).isEmpty() ? communityOffice : role(level, criteria);
-                    case COMPOUND -> place == null || place.office().isEmpty() ? communityOffice : place.office();
-                    case COMMUNITY, STREET -> communityOffice;
-                };
-        return levelSettings.office().isEmpty() ? fallback : levelSettings.office();
-    }
-
-    private @Nullable Place place(RoutingCriteria criteria) {
-        return criteria.place() == null
-                ? EnquiryRoutes.assumedPlace(criteria, directory).orElse(null)
-                : directory.place(criteria.place()).orElse(null);
+    private Responsibilities rules() {
+        return new Responsibilities(deadlines, directory, roles, communityOffice, local());
     }
 
     private LocalDateTime local() {

@@ -3,6 +3,7 @@ package org.bandeng.ticket.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -43,6 +44,25 @@ class AlertAudienceTest {
                                 .toList()))
                 .map(each -> each.member().name())
                 .containsExactly(told.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"dispatcher-in, false", "dispatcher-out, true", "dispatcher-in-unreachable, true", "handler-in, true"})
+    void leaveSilencesNoArea(String present, boolean toldOnLeave) {
+        Assignment nobody = new Assignment(Level.COMMUNITY, "社区服务中心", null, null, Instant.EPOCH, Instant.EPOCH);
+        StaffId id = new StaffId(2);
+        StaffMember.Role role = StaffMember.Role.DISPATCHER;
+        AlertAudience.Colleague away = new AlertAudience.Colleague(
+                new StaffMember(id, "away", "away", role, null),
+                new TicketVisibility(id, role, Scope.EVERYWHERE),
+                true);
+
+        List<AlertAudience.Colleague> told = AlertAudience.withoutLeave(
+                SampleTown.complaint(TicketStatus.DISPATCHED, nobody, true),
+                List.of(colleague(present), away),
+                id::equals);
+
+        assertThat(told.contains(away)).isEqualTo(toldOnLeave);
     }
 
     private static AlertAudience.Colleague colleague(String name) {

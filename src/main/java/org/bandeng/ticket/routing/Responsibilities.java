@@ -1,0 +1,150 @@
+package org.bandeng.ticket.routing;
+
+import java.time.LocalDateTime;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bandeng.community.AreaRole;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.RoleAssignments;
+import org.bandeng.community.RoleAssignments.Reach;
+import org.bandeng.community.StaffId;
+import org.bandeng.ticket.Level;
+import org.bandeng.ticket.routing.AssignmentPolicy.RoutingCriteria;
+import org.jspecify.annotations.Nullable;
+
+/** Reads from the rules and the directory which level, office, titles and limits apply to a request. Pure. */
+record Responsibilities(
+        Deadlines deadlines,
+        PlaceDirectory directory,
+        RoleAssignments roles,
+        String communityOffice,
+        LocalDateTime now) {
+
+    /** The offices up to the community read the inbox. The street does only if somebody has its role. */
+    boolean hasPeople(Level level, RoutingCriteria criteria) {
+        return level != Level.STREET || peopleAt(level, criteria).findAny().isPresent();
+    }
+
+    Stream<StaffId> peopleAt(Level level, RoutingCriteria criteria) {
+        Reach reach = reach(level, criteria);
+        return titles(level, criteria, reach).stream()
+                .flatMap(List::stream)
+                .flatMap(title -> roles.holdersAt(title, reach, place(criteria), directory));
+    }
+
+    Reach reach(Level level, RoutingCriteria criteria) {
+        return TradePolicy.isPackaged(level, role(level, criteria)) ? Reach.COMPOUND : Reach.OWN_AREA;
+    }
+
+    /** Returns the levels from that of the rule up to the given one. */
+    Stream<Level> levelsOf(RoutingCriteria criteria, Level highest) {
+        Level lowest = route(criteria)
+                .map(Routing.Route::level)
+                .filter(level -> level.compareTo(highest) < 0)
+                .orElse(highest);
+        return EnumSet.range(lowest, highest).stream()
+                .filter(level -> level == lowest
+                        || level == highest
+                        || routing().levels().containsKey(level));
+    }
+
+    /** Returns the groups of titles and names that are asked at a level, in their order. */
+    List<List<String>> titles(Level level, RoutingCriteria criteria, Reach reach) {
+        Place place = place(criteria);
+        TradePolicy trades = new TradePolicy(routing(), roles, title -> roles.isHeldAt(title, reach, place, directory));
+        Optional<Routing.Route> rule = route(criteria).filter(route -> route.level() == level);
+        String role = rule.map(Routing.Route::role).orElse("");
+        // The compound's own role is that of the repairers, who answer no questions.
+        boolean enquiry =
+                level == Level.COMPOUND && rule.isPresent() && role.isEmpty() && EnquiryRoutes.appliesTo(criteria);
+        RequestKind kind = criteria.urgent() && !criteria.today()
+                ? criteria.kind().asEmergency(criteria.summary())
+                : criteria.kind();
+        List<List<String>> titles = rule.filter(route -> !route.makesException())
+                .filter(route -> !enquiry || kind.id().equals(EnquiryRoutes.CATEGORY))
+                .flatMap(route -> trades.chosenFor(kind))
+                .orElseGet(() -> enquiry ? trades.forEnquiry() : trades.usual(kind, level, role));
+        return criteria.urgent() && level == Level.COMPOUND ? trades.withResponders(titles) : titles;
+    }
+
+    /** A building has no office, so residents hear the assignee's own title. */
+    String officeOf(@Nullable StaffId assignee, Level level, RoutingCriteria criteria) {
+        String office = office(level, criteria);
+        if (assignee == null
+                || level != Level.BUILDING
+                || !routing().settingsOf(level).office().isEmpty()) {
+            return office;
+        }
+        List<String> titles = roles.of(assignee).stream().map(AreaRole::role).toList();
+        return titles.contains(office) ? office : titles.get(0);
+    }
+
+    private String role(Level level, RoutingCriteria criteria) {
+        return route(criteria)
+                .filter(route -> route.level() == level && !route.role().isEmpty())
+                .map(Routing.Route::role)
+                .orElseGet(() -> routing().settingsOf(level).role());
+    }
+
+    Routing.Limits limits(Level level, RoutingCriteria criteria) {
+        return elapsedLimits(criteria)
+                .or(() ->
+                        route(criteria).filter(route -> route.level() == level).map(Routing.Route::limits))
+                .orElseGet(() -> usualLimits(level, criteria));
+    }
+
+    Routing.Limits usualLimits(Level level, RoutingCriteria criteria) {
+        return EnquiryRoutes.appliesTo(criteria)
+                ? EnquiryRoutes.workingDay(deadlines.calendar())
+                : routing().settingsOf(level).limits();
+    }
+
+    Optional<Routing.Limits> elapsedLimits(RoutingCriteria criteria) {
+        return criteria.urgent()
+                ? Optional.of(routing().urgent())
+                : Optional.of(routing().today(criteria.category())).filter(limits -> criteria.today());
+    }
+
+    Optional<Routing.Route> route(RoutingCriteria criteria) {
+        Place place = place(criteria);
+        List<String> around = place == null
+                ? List.of()
+                : directory.selfAndAncestors(place).stream()
+                        .flatMap(each -> directory.fullNamesOf(each).stream())
+                        .toList();
+        Optional<Routing.Route> written = routing()
+                .route(
+                        criteria.category(),
+                        around,
+                        criteria.urgent(),
+                        deadlines.calendar().isOpen(now))
+                .or(() -> routing().routeByTrade(criteria.kind()));
+        boolean hasPropertyOffice = !office(Level.COMPOUND, criteria).equals(communityOffice);
+        return hasPropertyOffice ? EnquiryRoutes.forProperty(criteria, written).or(() -> written) : written;
+    }
+
+    String office(Level level, RoutingCriteria criteria) {
+        Routing.LevelSettings levelSettings = routing().settingsOf(level);
+        Place place = place(criteria);
+        String fallback =
+                switch (level) {
+                    case BUILDING -> role(level, criteria).isEmpty() ? communityOffice : role(level, criteria);
+                    case COMPOUND -> place == null || place.office().isEmpty() ? communityOffice : place.office();
+                    case COMMUNITY, STREET -> communityOffice;
+                };
+        return levelSettings.office().isEmpty() ? fallback : levelSettings.office();
+    }
+
+    @Nullable Place place(RoutingCriteria criteria) {
+        return criteria.place() == null
+                ? EnquiryRoutes.assumedPlace(criteria, directory).orElse(null)
+                : directory.place(criteria.place()).orElse(null);
+    }
+
+    private Routing routing() {
+        return deadlines.routing();
+    }
+}

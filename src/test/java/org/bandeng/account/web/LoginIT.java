@@ -329,7 +329,9 @@ class LoginIT {
                 .hasValue("/inbox/staff?said=reset");
 
         assertThat(logsIn("from-the-admin")).endsWith("/inbox");
-        assertThat(Jsoup.parse(clerk.get("/inbox").body()).select(".alert").eachText())
+        assertThat(Jsoup.parse(clerk.get("/inbox").body())
+                        .select(".alert:not(#nobody-alerted)")
+                        .eachText())
                 .singleElement(STRING)
                 .startsWith("您的密码改过了")
                 .contains("，管理员。");

@@ -237,7 +237,14 @@ final class ScriptRunner {
     }
 
     Step.Flow sayAndWait(String said) {
-        turn.say(ReplyPart.Kind.QUESTION.of(said));
+        // As a placeholder, a number that the reply has named already is not said again.
+        String number = displayText("ticket.number");
+        String wording = number.isEmpty() ? said : said.replace("编号 " + number + "（", "编号 {ticket.number}（");
+        turn.say(
+                wording.equals(said)
+                        ? ReplyPart.Kind.QUESTION.of(said)
+                        : new ReplyPart(
+                                ReplyPart.Kind.QUESTION, new Template(wording), Map.of("ticket.number", number)));
         return Step.Flow.WAIT;
     }
 

@@ -6,6 +6,7 @@ import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.CandidateMatcher;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Script;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.SlotType;
@@ -43,7 +44,11 @@ public record AnswerBuilder(Situation situation, Message message) {
             return situation.reported().stream().findFirst().map(ticket -> toDialog(ticket.locate(words)));
         }
         ReportBuilder reports = new ReportBuilder(situation, message);
-        return Optional.of(reports.vagueOpening().isEmpty() ? toDialog(words) : reports.report(words));
+        // The answer to "what is the matter?" is the report itself, so its words choose the category.
+        boolean isReport = !reports.vagueOpening().isEmpty()
+                || (situation.askingScript().filter(Script::isFallback).isPresent()
+                        && words.analysis().place().named());
+        return Optional.of(isReport ? reports.report(words) : toDialog(words));
     }
 
     /** An answer often gives its reason first: 明天要去医院，去不了. */

@@ -11,19 +11,41 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 
-/** A score beside a comment counts although something else was guessed, if only one ticket waits for a rating. */
+/** A score beside a comment counts although something else was guessed, if only one ticket waits for a rating. So does the comment after it. */
 record StatedRating(Situation situation, Message message) {
 
     private static final Pattern PERSISTS = Pattern.compile("还是|还[不没在]|仍然|依然");
 
     List<Command> applyTo(List<Command> guessed) {
+        if (isRemark(guessed)) {
+            return List.of(new DialogCommand.Answer(message.words()));
+        }
         return ratingIn(message.words())
                 .filter(rate -> guessed.stream().allMatch(command -> replaces(rate, command)))
                 .map(rate -> List.<Command>of(rate))
                 .orElseGet(() -> guessed.stream().map(this::inClause).toList());
+    }
+
+    /** A low rating has reopened the ticket, so what follows the question 哪里没办好 has nothing left to urge. It is the comment. */
+    private boolean isRemark(List<Command> guessed) {
+        return situation.isAskedBy("survey")
+                && guessed.stream().anyMatch(command -> command instanceof FollowUpCommand)
+                && guessed.stream()
+                        .allMatch(command -> command instanceof DialogCommand.Answer
+                                || (command instanceof FollowUpCommand about
+                                        && isFault(about)
+                                        && about.ticket().rated()
+                                        && about.ticket().isOpen()));
+    }
+
+    private static boolean isFault(Command command) {
+        return command instanceof FollowUpCommand.NotFixed
+                || command instanceof FollowUpCommand.Complain
+                || command instanceof FollowUpCommand.Urge;
     }
 
     private Command inClause(Command command) {
@@ -58,7 +80,7 @@ record StatedRating(Situation situation, Message message) {
             return false;
         }
         boolean low = rate.score() < GuessRules.LOWEST_GOOD_SCORE;
-        if (command instanceof FollowUpCommand.NotFixed || command instanceof FollowUpCommand.Complain) {
+        if (isFault(command) || command instanceof FollowUpCommand.Rate) {
             return low;
         }
         if (awaitsOtherAnswer() || situation.sender().withStaff()) {

@@ -46,6 +46,9 @@ steps:
   - when: reply == "today"
     then:
       - say: 明白，这个不能等。编号 {ticket.number}（{ticket.title}）改成当天要办的事了，{ticket.office}最晚{ticket.due}要有下一步。
+      - when: office.night_phone != "" && !office.open
+        then:
+          - say: 着急的话，请直接打电话 {office.night_phone}。
       - end:
   - when: reply == "category"
     then:
@@ -103,6 +106,10 @@ steps:
     then:
       - ticket: urge
         note: "{request}"
+      - when: ticket.today && !office.open && office.night_phone != ""
+        then:
+          - say: 现在是下班时间，等不了请打值班电话 {office.night_phone}。
+            as: advice
       - when: ticket.fresh
         then:
           - say: 知道您着急，我已经替您催了{ticket.office}。

@@ -461,6 +461,38 @@ stories:
         bot:
           - 这句话转给编号 1013（照明报修）的居民了。
 
+  - case: 给居民捎话，单上有车牌
+    given:
+      command: tell-resident
+      said: 正在找车主
+      ticket.number: "1013"
+    outcome:
+      done: "true"
+      ticket.title: 停车问题
+      ticket.plate: 宁A12345
+    turns:
+      - resident: 正在找车主
+        does: [Work tell-resident 正在找车主]
+        bot:
+          - 这句话转给编号 1013（停车问题）的居民了。
+          - 要找车主，回复“请车主挪车 1013”。
+
+  - case: 写进展，单上有车牌
+    given:
+      command: note
+      said: 正在找车主
+      ticket.number: "1013"
+    outcome:
+      done: "true"
+      ticket.title: 停车问题
+      ticket.plate: 宁A12345
+    turns:
+      - resident: 正在找车主
+        does: [Work note 正在找车主]
+        bot:
+          - 记下了，我这就告诉居民。
+          - 要找车主，回复“请车主挪车 1013”。
+
   - case: 给居民捎话，没有转成
     given:
       command: tell-resident

@@ -58,6 +58,9 @@ steps:
       - when: done
         then:
           - say: 这句话转给编号 {ticket.number}（{ticket.title}）的居民了。
+          - when: ticket.plate != ""
+            then:
+              - say: 要找车主，回复“请车主挪车 {ticket.number}”。
         otherwise:
           - say: 这句话没有转成：{ticket.line}
       - end:
@@ -117,6 +120,9 @@ steps:
       - when: done
         then:
           - say: 记下了，我这就告诉居民。
+          - when: ticket.plate != ""
+            then:
+              - say: 要找车主，回复“请车主挪车 {ticket.number}”。
           - end:
   - when: command == "wait-resident" || command == "wait-parts" || command == "wait-office"
     then:

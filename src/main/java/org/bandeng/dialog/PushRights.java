@@ -22,7 +22,11 @@ public enum PushRights {
             return parts;
         }
         Rewordings promises = Rewordings.ofPromises(texts);
-        if (parts.stream().noneMatch(part -> part.is(Kind.PROMISE) || promises.occurIn(part.text()))) {
+        // A question only offers news, and its answer states the limit. An account that cannot push must still reword
+        // it.
+        if (parts.stream()
+                .filter(part -> this == NEVER || !part.is(Kind.QUESTION))
+                .noneMatch(part -> part.is(Kind.PROMISE) || promises.occurIn(part.text()))) {
             return parts;
         }
         Stream<ReplyPart> kept = this == FOR_TWO_DAYS

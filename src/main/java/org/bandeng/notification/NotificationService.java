@@ -154,10 +154,10 @@ public class NotificationService {
                 words);
     }
 
-    /** Erases the notifications to staff and volunteers about a resident's ticket. */
+    /** Erases the notifications to staff and volunteers about a resident's ticket. One that still waits keeps its recipient, who is told the present state instead. */
     public Mono<Void> eraseCopies(long ticketId, long ticketNumber) {
         return sql.execute("""
-                update message set content = '', facts = '{}'
+                update message set content = '', facts = jsonb_strip_nulls(jsonb_build_object('to.staff', facts -> 'to.staff'))
                 where ticket_id = $1 and notice like 'work-%' or notice = 'work-added' and facts ->> 'number' = $2::text
                     or (kind = 'sealed' or notice like 'work-referral-%') and facts ->> 'ticket.number' = $2::text""", ticketId, ticketNumber);
     }

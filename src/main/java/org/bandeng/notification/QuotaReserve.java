@@ -1,5 +1,7 @@
 package org.bandeng.notification;
 
+import java.time.Clock;
+import java.time.Instant;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.springframework.beans.factory.ObjectProvider;
@@ -14,15 +16,16 @@ class QuotaReserve {
     /** For the acceptance, a visit and the result. */
     private static final int LEFT_BY_ANNOUNCEMENTS = 3;
 
-    /** For the words that go with the picture, and the result. */
-    private static final int LEFT_BY_PICTURES = 2;
+    /** For the acceptance or the words that go with a picture, and the result. */
+    private static final int LEFT_BY_PICTURES_AND_OUTAGES = 2;
 
     private final Sql sql;
+    private final Clock clock;
     private final ObjectProvider<TicketNoticeReview> tickets;
 
     Mono<Integer> of(PendingMessage message, QuotaStatus quota) {
         int usual = message.priority().reserve();
-        int wanted = message.unasked() ? LEFT_BY_ANNOUNCEMENTS : message.media() != null ? LEFT_BY_PICTURES : 0;
+        int wanted = lasts(quota) ? leftBy(message) : 0;
         boolean scarce = quota.serviceLeft() <= wanted;
         if (message.urgent() || quota.serviceLeft() <= usual || !(scarce || message.late())) {
             return Mono.just(usual);
@@ -30,6 +33,19 @@ class QuotaReserve {
         return (scarce ? tickets.getObject().awaitsResult(message.resident()) : Mono.just(false))
                 .flatMap(awaits -> awaits ? Mono.just(wanted) : aheadOf(message))
                 .map(reserve -> Math.max(usual, reserve));
+    }
+
+    private static int leftBy(PendingMessage message) {
+        if (message.unasked()) {
+            return LEFT_BY_ANNOUNCEMENTS;
+        }
+        return message.media() != null || message.notice().startsWith("outage-") ? LEFT_BY_PICTURES_AND_OUTAGES : 0;
+    }
+
+    /** What a tap allows lapses after a minute, so it cannot be kept for a result. */
+    private boolean lasts(QuotaStatus quota) {
+        Instant until = quota.serviceUntil();
+        return until != null && until.isAfter(clock.instant().plus(MessagingWindow.TAP.window()));
     }
 
     /** Counts the later messages that matter more: results, and for a picture all texts. */

@@ -105,7 +105,8 @@ public class SimulatedPlatform {
             return 41001;
         }
         Instant until = tokens.get(token);
-        if (until == null || faults.has(Fault.TOKENS_REFUSED)) {
+        // WeChat checks the address when it issues a token, so that fault ends the old token to show at once.
+        if (until == null || faults.has(Fault.TOKENS_REFUSED) || faults.has(Fault.ADDRESS_NOT_LISTED)) {
             return 40001;
         }
         return until.isBefore(Instant.now(clock)) ? 42001 : 0;

@@ -2,19 +2,21 @@ package org.bandeng.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.bandeng.sandbox.SandboxChats.PATIENCE;
+import static org.bandeng.sandbox.SandboxChats.hears;
 
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.bandeng.activity.Announcements;
 import org.bandeng.community.LinkCodes;
+import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
-import org.bandeng.crypto.RandomCodes;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
@@ -47,9 +49,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** People know only what was delivered. No answer is taken for a question that did not arrive, and nothing outdated arrives. */
 class DeliveredKnowledgeIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-
     private static TestProgram program;
+    private static SandboxChats chats;
     private static Staff wangFang;
     private static Clerk admin;
     private static Browser browser;
@@ -60,6 +61,7 @@ class DeliveredKnowledgeIT {
     @BeforeAll
     static void start() throws Exception {
         program = TestEnvironment.sandbox();
+        chats = new SandboxChats(program);
         browser = Browser.open(Browser.DESKTOP);
         wangFang = Staff.wangFang(program);
         admin = new Clerk(program);
@@ -87,19 +89,31 @@ class DeliveredKnowledgeIT {
     void aDigitRatesNoUnseenSurvey(AccountKind kind) {
         reports(kind);
         wangFang.writes(number, "请问是几楼的灯？");
-        says(zhou, kind == AccountKind.UNVERIFIED_SERVICE ? "消息" : "你好");
+        chats.says(zhou, kind == AccountKind.UNVERIFIED_SERVICE ? "消息" : "你好");
         hears(zhou, "请问是几楼的灯？");
         fallsSilent(zhou);
         wangFang.does(TicketAction.ACCEPT, number, "");
         wangFang.resolves(number, "换了灯泡");
 
-        says(zhou, "2");
+        chats.says(zhou, "2");
 
         assertThat(score()).isNull();
         assertThat(ticket("status")).isEqualTo("resolved");
         assertThat(hears(zhou, "换了灯泡")).contains("1 到 5").doesNotContain("已接单");
-        says(zhou, "5");
+        chats.says(zhou, "5");
         assertThat(score()).hasToString("5");
+    }
+
+    @Test
+    void aClerksQuestionComesWithoutTheSurvey() {
+        reports(AccountKind.UNVERIFIED_SERVICE);
+        wangFang.writes(number, "请问是几楼的灯？");
+        wangFang.does(TicketAction.ACCEPT, number, "");
+        wangFang.resolves(number, "换了灯泡");
+
+        assertThat(chats.says(zhou, "消息")).contains("几楼的灯").doesNotContain("1 到 5");
+        assertThat(chats.says(zhou, "2")).contains("1 到 5");
+        assertThat(score()).isNull();
     }
 
     @ParameterizedTest
@@ -109,16 +123,16 @@ class DeliveredKnowledgeIT {
         wangFang.does(TicketAction.ACCEPT, number, "");
         proposes(2);
 
-        assertThat(says(zhou, yes)).contains("想约").doesNotContain("约好了");
-        assertThat(says(zhou, "可以")).contains("约好了");
+        assertThat(chats.says(zhou, yes)).contains("想约").doesNotContain("约好了");
+        assertThat(chats.says(zhou, "可以")).contains("约好了");
     }
 
     @Test
     void aYesAcceptsNoUnseenJob() {
         reports(AccountKind.UNVERIFIED_SERVICE);
         StaffId zhao = new StaffId((long) program.value("select id from staff where name = '赵师傅'"));
-        Phone phone = newPhone();
-        says(phone, "绑定 " + program.bean(LinkCodes.class).issue(zhao).block());
+        Phone phone = chats.newPhone();
+        chats.says(phone, "绑定 " + program.bean(LinkCodes.class).issue(zhao).block());
         program.bean(TicketService.class)
                 .change(
                         number,
@@ -126,9 +140,9 @@ class DeliveredKnowledgeIT {
                                 .withAssignee(zhao))
                 .block();
 
-        assertThat(says(phone, "好的")).contains("派给您一单，编号 " + number);
+        assertThat(chats.says(phone, "好的")).contains("派给您一单，编号 " + number);
         assertThat(ticket("status")).isEqualTo("dispatched");
-        says(phone, "1");
+        chats.says(phone, "1");
         assertThat(ticket("status")).isEqualTo("accepted");
     }
 
@@ -139,7 +153,9 @@ class DeliveredKnowledgeIT {
         wangFang.resolves(number, "换了灯泡");
         wangFang.does(TicketAction.REOPEN, number, "");
 
-        assertThat(says(zhou, number + " 地点说错了，是3号楼1单元")).contains("3号楼1单元").doesNotContain("3号楼2单元）又接着办了");
+        assertThat(chats.says(zhou, number + " 地点说错了，是3号楼1单元"))
+                .contains("3号楼1单元")
+                .doesNotContain("3号楼2单元）又接着办了");
     }
 
     @Test
@@ -173,7 +189,7 @@ class DeliveredKnowledgeIT {
         wangFang.does(TicketAction.REOPEN, number, "");
         settles();
 
-        says(zhou, "你好");
+        chats.says(zhou, "你好");
 
         assertThat(hears(zhou, "又接着办了")).contains("灯泡要现买").doesNotContain("已接单", "想约", "换了灯泡", "1 到 5");
     }
@@ -188,7 +204,7 @@ class DeliveredKnowledgeIT {
         program.rows(
                 "update delivery set status = 'failed' where message_id in (select id from message where notice = 'reopened')");
 
-        assertThat(says(zhou, "消息")).containsOnlyOnce("现在是：已派单").doesNotContain("换了灯泡");
+        assertThat(chats.says(zhou, "消息")).containsOnlyOnce("现在是：已派单").doesNotContain("换了灯泡");
     }
 
     @Test
@@ -202,7 +218,7 @@ class DeliveredKnowledgeIT {
         program.rows("update message set created_at = created_at - interval '1 day' where ticket_id = " + ticket("id"));
         int before = zhou.lines().size();
 
-        says(zhou, "你好");
+        chats.says(zhou, "你好");
 
         hears(zhou, "】王芳：明天带梯子来");
         assertThat(zhou.lines().subList(before, zhou.lines().size()))
@@ -235,9 +251,13 @@ class DeliveredKnowledgeIT {
         if (silent) {
             fallsSilent(zhou);
         }
+        ResidentId resident = new ResidentId((long) ticket("resident_id"));
         for (int i = 0; i < 5; i++) {
             announces("第" + i + "次消杀" + silent);
             wangFang.shows(number, FakeWeChat.JPEG);
+            program.bean(NotificationService.class)
+                    .send(List.of(resident), Notice.of("outage-over"))
+                    .block();
         }
         await().atMost(PATIENCE)
                 .until(() -> program.rows("select 1 from broadcast").isEmpty());
@@ -246,7 +266,7 @@ class DeliveredKnowledgeIT {
         settles();
         wangFang.resolves(number, "换了灯泡");
         if (silent) {
-            says(zhou, "你好");
+            chats.says(zhou, "你好");
         }
 
         assertThat(hears(zhou, "换了灯泡")).contains("1 到 5");
@@ -269,7 +289,7 @@ class DeliveredKnowledgeIT {
         browser.photograph("refused-desktop");
         browser.resize(Browser.PHONE).go(program.address() + "/inbox").awaitWords("#nobody-alerted", "不一定能提醒到手机");
         browser.photograph("refused-phone");
-        assertThat(says(zhou, "查进度")).contains("王芳：师傅下午过去");
+        assertThat(chats.says(zhou, "查进度")).contains("王芳：师傅下午过去");
 
         program.bean(Faults.class).set(Set.of());
         program.bean(ApiCircuitBreaker.class).reset().block();
@@ -283,16 +303,16 @@ class DeliveredKnowledgeIT {
         reports(AccountKind.VERIFIED_SERVICE);
         Object tickets = program.value("select count(*) from ticket");
 
-        assertThat(says(zhou, stop)).contains("不再发给您", "您自己报的事", "恢复通知");
+        assertThat(chats.says(zhou, stop)).contains("不再发给您", "您自己报的事", "恢复通知");
         announces("周六义诊");
         await().atMost(PATIENCE)
                 .until(() -> program.rows("select 1 from broadcast").isEmpty());
         wangFang.writes(number, "师傅下午过去");
 
         assertThat(hears(zhou, "师傅下午过去")).doesNotContain("周六义诊");
-        assertThat(says(zhou, "最近有什么通知")).contains("周六义诊");
-        assertThat(says(zhou, "通知")).contains("周六义诊");
-        assertThat(says(zhou, "恢复通知")).contains("照常发给您");
+        assertThat(chats.says(zhou, "最近有什么通知")).contains("周六义诊");
+        assertThat(chats.says(zhou, "通知")).contains("周六义诊");
+        assertThat(chats.says(zhou, "恢复通知")).contains("照常发给您");
         announces("周日理发");
         hears(zhou, "周日理发");
         assertThat(program.value("select count(*) from ticket")).isEqualTo(tickets);
@@ -301,14 +321,14 @@ class DeliveredKnowledgeIT {
     @ParameterizedTest
     @ValueSource(strings = {"以后不要给我推送这些通知了", "你们的通知我不想收了", "活动邀请别发给我了"})
     void otherWordsStopAnnouncementsToo(String words) {
-        assertThat(says(newPhone(), words)).contains("不再发给您");
+        assertThat(chats.says(chats.newPhone(), words)).contains("不再发给您");
     }
 
     @Test
     void otherWordsListAnnouncementsToo() {
         announces("周三停车场画线");
 
-        assertThat(says(newPhone(), "这两天社区有啥通知吗？")).contains("最近的通知", "周三停车场画线");
+        assertThat(chats.says(chats.newPhone(), "这两天社区有啥通知吗？")).contains("最近的通知", "周三停车场画线");
     }
 
     private void reports(AccountKind kind) {
@@ -316,9 +336,9 @@ class DeliveredKnowledgeIT {
         program.bean(SimulatedRights.class).play(kind);
         program.bean(ApiCircuitBreaker.class).reset().block();
         program.bean(AccountRights.class).check().block();
-        zhou = newPhone();
-        String answer = says(zhou, "3号楼2单元楼道灯坏了");
-        number = TestResident.numberIn(answer.contains("登记好了") ? answer : says(zhou, "不是"));
+        zhou = chats.newPhone();
+        String answer = chats.says(zhou, "3号楼2单元楼道灯坏了");
+        number = TestResident.numberIn(answer.contains("登记好了") ? answer : chats.says(zhou, "不是"));
     }
 
     private void proposes(int inDays) {
@@ -344,34 +364,6 @@ class DeliveredKnowledgeIT {
         await().atMost(PATIENCE).until(() -> program.rows("""
                 select 1 from delivery d where status = 'sending' or status = 'pending' and not exists (
                     select 1 from delivery where resident_id = d.resident_id and status = 'pending' and problem is not null)""").isEmpty());
-    }
-
-    private static Phone newPhone() {
-        Phone phone = program.bean(Phones.class)
-                .find("oSandbox" + RandomCodes.hex(10))
-                .orElseThrow();
-        phone.setFollowing(true);
-        return phone;
-    }
-
-    /** Returns what the phone showed meanwhile. */
-    private static String says(Phone phone, String words) {
-        int before = phone.lines().size();
-        phone.renewQuota(Phone.Interaction.WROTE, TestTime.now());
-        program.bean(WebhookClient.class)
-                .sendMessage(phone, "text", Map.of("Content", words))
-                .block();
-        return shown(phone, before);
-    }
-
-    /** Returns all that the phone shows, once that has these words. */
-    private static String hears(Phone phone, String words) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(shown(phone, 0)).contains(words));
-        return shown(phone, 0);
-    }
-
-    private static String shown(Phone phone, int from) {
-        return phone.lines().stream().skip(from).map(Phone.Line::text).collect(Collectors.joining("\n"));
     }
 
     private Object ticket(String column) {

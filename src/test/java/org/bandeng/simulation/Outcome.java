@@ -67,8 +67,9 @@ record Outcome(
     boolean awaits(@Nullable Person person, TicketState ticket) {
         return person != null
                 && traffic.waiting().stream()
-                        .anyMatch(message ->
-                                message.to() == person && !message.about(ticket).isEmpty());
+                        .anyMatch(message -> message.to() == person
+                                && (message.ticketId() == ticket.id()
+                                        || !message.about(ticket).isEmpty()));
     }
 
     boolean isToldOrAwaits(@Nullable Person person, TicketState ticket) {

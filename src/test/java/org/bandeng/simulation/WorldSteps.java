@@ -38,7 +38,7 @@ final class WorldSteps {
                         .does(WorldSteps::waitsUntil),
                 StepKind.of("wechat-fails", 1)
                         .with("ADDRESS_NOT_LISTED", "ADDRESS_NOT_LISTED", "QUOTA", "BUSY", "DOWN", "TEMPLATES_REFUSED")
-                        .does(move -> fails(move, faults(move.value()))),
+                        .does(move -> fails(move, Set.of(Fault.valueOf(move.value())))),
                 StepKind.of("wechat-recovers", 8).does(move -> fails(move, Set.of())));
     }
 
@@ -46,12 +46,6 @@ final class WorldSteps {
         LocalDateTime now = move.town().now();
         LocalDateTime today = now.with(LocalTime.parse(move.value()));
         return move.town().passes(Duration.between(now, today.isAfter(now) ? today : today.plusDays(1)));
-    }
-
-    /** WeChat checks the address when it issues a token, so that fault shows at once only if the old token is refused too. */
-    private static Set<Fault> faults(String name) {
-        Fault fault = Fault.valueOf(name);
-        return fault == Fault.ADDRESS_NOT_LISTED ? Set.of(fault, Fault.TOKENS_REFUSED) : Set.of(fault);
     }
 
     private static boolean fails(Move move, Set<Fault> faults) {

@@ -94,6 +94,15 @@ class ShiftsTest {
     }
 
     @Test
+    void anUndoneAssignmentKeepsNobodyOut() {
+        reportLamp();
+        moves(TicketAction.DISPATCH, CLERK, null, Level.COMPOUND, FENG);
+        moves(TicketAction.DISPATCH, CLERK, ChangeReason.UNDONE, Level.COMPOUND, null);
+
+        assertThat(offerAt("2026-11-24T08:00")).map(Assignment::assignee).contains(ZHENG);
+    }
+
+    @Test
     void failedWorkDoesNotComeBackDown() {
         reportLamp();
         moves(TicketAction.REOPEN, Actor.SYSTEM, ChangeReason.LOW_MARK, Level.COMMUNITY, null);

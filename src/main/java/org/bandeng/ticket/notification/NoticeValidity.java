@@ -61,9 +61,12 @@ record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant
                         "passed-on" -> STAGE;
                 case "deadline-changed", "reminder", "overdue" -> DEADLINE;
                 case "relocated" -> PLACE;
-                case "appointment-proposed", "appointment-reassigned" -> PROPOSAL;
+                case "appointment-proposed" -> PROPOSAL;
                 case "appointment-agreed", "appointment-kept", "appointment-reminder", "postponed" -> VISIT;
-                case "appointment-cancelled", "appointment-declined" -> NO_VISIT;
+                case "appointment-cancelled",
+                        "appointment-declined",
+                        "appointment-reassigned",
+                        "appointment-restored" -> NO_VISIT;
                 case OutdatedNotices.PRESENT_STATE -> ALL;
                 default -> EVENT;
             };
@@ -113,7 +116,7 @@ record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant
         return reader != null && reader.equals(ticket.assignee());
     }
 
-    private boolean hasSameStage() {
+    boolean hasSameStage() {
         return stage(then) == stage(now)
                 && (!now.status().isOpen()
                         || (Objects.equals(then.assignee(), now.assignee())

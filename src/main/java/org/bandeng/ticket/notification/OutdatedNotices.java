@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.notification.Outbox;
@@ -50,6 +52,7 @@ class OutdatedNotices implements TicketNoticeReview {
             AssigneePushes.TAKEN,
             AssigneePushes.WITHDRAWN,
             AssigneePushes.MERGED,
+            "work-resolved",
             AppointmentNotifications.WORK + PRESENT_STATE);
 
     private static final int LATEST_TICKETS = 12;
@@ -69,8 +72,8 @@ class OutdatedNotices implements TicketNoticeReview {
         return historySince(notice).flatMap(history -> {
             NoticeValidity validity = validity(notice, history);
             return Mono.just(notice)
-                    .filter(written -> validity.holds(written.name(), written.later()))
-                    .map(valid -> withoutPastVisit(valid, validity.now()))
+                    .filter(written -> !isErased(written) && validity.holds(written.name(), written.later()))
+                    .map(valid -> withoutPastLines(valid, validity))
                     .switchIfEmpty(Mono.fromSupplier(() -> wordsIn(notice)))
                     .flatMap(valid -> asSeenBy(notice, validity.now())
                             .map(seen -> valid.updated(presentFacts(valid, validity.then(), seen)))
@@ -78,15 +81,23 @@ class OutdatedNotices implements TicketNoticeReview {
         });
     }
 
-    /** A proposal has a line about the agreed time that it would replace. */
-    private WaitingNotice withoutPastVisit(WaitingNotice notice, Ticket now) {
-        String agreed = notice.name().contains("appointment-") ? notice.fact("summary") : "";
-        return agreed.isEmpty() || now.comingVisit(clock.instant()).isPresent()
-                ? notice
-                : notice.withText(notice.text()
-                        .lines()
-                        .filter(line -> !line.contains(agreed))
+    /** A notice about a visit has lines for the agreed time that it would replace, and for the deadline of an accepted ticket. */
+    private WaitingNotice withoutPastLines(WaitingNotice notice, NoticeValidity validity) {
+        List<String> past = Stream.of(
+                        validity.now().comingVisit(clock.instant()).isPresent() ? "" : notice.fact("summary"),
+                        validity.hasSameStage() ? "" : notice.fact("deadline"))
+                .filter(value -> !value.isEmpty() && notice.name().contains("appointment-"))
+                .toList();
+        List<String> lines = notice.text().lines().toList();
+        // The first line has the news, and may name the same hour.
+        return notice.withText(
+                Stream.concat(lines.stream().limit(1), lines.stream().skip(1).filter(line -> past.stream()
+                                .noneMatch(line::contains)))
                         .collect(Collectors.joining("\n")));
+    }
+
+    private static boolean isErased(WaitingNotice notice) {
+        return notice.text().isEmpty() && notice.facts().keySet().equals(Set.of(StaffMessages.RECIPIENT));
     }
 
     /** The reason for a hold is a colleague's own words, which arrive even after the hold. */
@@ -113,7 +124,7 @@ class OutdatedNotices implements TicketNoticeReview {
 
     @Override
     public Mono<Void> replace(WaitingNotice dropped) {
-        if (dropped.later().stream().map(Claim::of).anyMatch(claim -> claim != Claim.WORDS && claim != Claim.EVENT)) {
+        if (isSuperseded(dropped)) {
             return Mono.empty();
         }
         return historySince(dropped)
@@ -121,10 +132,29 @@ class OutdatedNotices implements TicketNoticeReview {
                 .map(history -> validity(dropped, history))
                 .filterWhen(validity -> isConcerned(dropped, validity))
                 .flatMap(validity -> asSeenBy(dropped, validity.now()))
-                .flatMap(seen -> outbox.put(presentState(dropped, seen)));
+                .flatMap(seen -> assigneeOf(seen).flatMap(name -> outbox.put(presentState(dropped, seen, name))));
     }
 
-    /** Whoever has brought about the present state has seen it. */
+    /** A notice about a visit may be the only one to say who has accepted the ticket, so only news of the stage stands in for it. */
+    private static boolean isSuperseded(WaitingNotice dropped) {
+        Claim claim = Claim.of(dropped.name());
+        return dropped.later().stream()
+                .map(Claim::of)
+                .anyMatch(later -> later == Claim.ALL
+                        || (claim == Claim.PLACE || claim == Claim.DEADLINE
+                                ? later == claim
+                                : later == Claim.STAGE && claim != Claim.ALL));
+    }
+
+    private Mono<String> assigneeOf(Ticket ticket) {
+        return Mono.justOrEmpty(ticket.assignee())
+                .filter(any -> ticket.status().isOpen())
+                .flatMap(staff::find)
+                .map(StaffMember::name)
+                .defaultIfEmpty("");
+    }
+
+    /** A colleague who has brought about the present state has seen it. A resident has read only the reply, which is enough for an end. */
     private static boolean hasActedLast(WaitingNotice notice, List<TicketEvent> history) {
         for (int i = history.size() - 1; i > 0; i--) {
             TicketEvent event = history.get(i);
@@ -133,6 +163,7 @@ class OutdatedNotices implements TicketNoticeReview {
                 return colleague != null
                         ? colleague.equals(event.actor().staff())
                         : event.actor().kind() == Actor.Kind.RESIDENT
+                                && !event.ticket().status().isOpen()
                                 && event.ticket().resident().equals(notice.recipient());
             }
         }
@@ -156,7 +187,7 @@ class OutdatedNotices implements TicketNoticeReview {
                 : Mono.just((validity.isReaders(now) && now.status().isOpen()) || RELEASES.contains(dropped.name()));
     }
 
-    private OutgoingMessage presentState(WaitingNotice dropped, Ticket seen) {
+    private OutgoingMessage presentState(WaitingNotice dropped, Ticket seen, String assignee) {
         NotificationTexts texts = dialogs.notices();
         StaffId colleague = colleagueOf(dropped);
         Map<String, String> facts = formatterFor(dropped).notificationVariables(seen);
@@ -164,6 +195,7 @@ class OutdatedNotices implements TicketNoticeReview {
         facts.put("note", formatterFor(dropped).statusWithDeadline(seen, texts));
         facts.put("text", seen.comingVisit(clock.instant()).isPresent() ? formatter.visit(seen, texts) : "");
         facts.put("time", formatter.timestamp(clock.instant()));
+        facts.put("staff.name", assignee);
         facts.put(VERSION, String.valueOf(seen.version()));
         if (colleague == null && seen.resident().equals(dropped.recipient())) {
             links.pageOf(seen).ifPresent(page -> facts.put("page", page));
@@ -175,11 +207,11 @@ class OutdatedNotices implements TicketNoticeReview {
                 dropped.recipient(),
                 OutgoingMessage.Author.SYSTEM,
                 null,
-                texts.render(released ? "work-no-longer-yours" : name, facts),
+                texts.renderFilledLines(released ? "work-no-longer-yours" : name, facts),
                 new OutgoingMessage.Options(
                         name, facts, Map.of(), null, seen.id().value(), null, null, false, false),
                 Duration.ZERO,
-                Priority.NORMAL);
+                Priority.LOW);
         return colleague == null ? message : message.toStaff(colleague);
     }
 

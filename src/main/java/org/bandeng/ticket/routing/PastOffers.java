@@ -56,12 +56,13 @@ public record PastOffers(Set<StaffId> passed, Set<Level> closed) {
     }
 
     private static boolean isDeliberate(TicketEvent event) {
-        return switch (event.action()) {
-            case DISPATCH, ESCALATE ->
-                event.cause() == NOT_RESOLVED || (event.actor().staff() != null && event.cause() != DECLINED);
-            case REOPEN -> event.cause() != ChangeReason.UNDONE;
-            default -> false;
-        };
+        return event.cause() != ChangeReason.UNDONE
+                && switch (event.action()) {
+                    case DISPATCH, ESCALATE ->
+                        event.cause() == NOT_RESOLVED || (event.actor().staff() != null && event.cause() != DECLINED);
+                    case REOPEN -> true;
+                    default -> false;
+                };
     }
 
     /** A dispatcher who gives a ticket to its own office, and to no person, wants it to stay there. */

@@ -14,8 +14,8 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.junit.jupiter.api.Test;
 
-/** The pushes that residents' ratings and shared reports cause. */
-class SharedReportPushesIT extends PushStories {
+/** The pushes that residents' ratings, shared reports and a colleague's leave cause. */
+class NewsForStaffIT extends PushStories {
 
     @Test
     void aFormerResolverReadsWhyWithoutNumbers() {
@@ -58,8 +58,25 @@ class SharedReportPushesIT extends PushStories {
         relations.unmerge(duplicate, dispatcher.staff()).block();
 
         assertThat(pushes(assignee, kept).get("work-added"))
-                .contains("并到了您的", "砸墙", "自己那份不用办", "分出去")
+                .contains("并到了您的", "砸墙", "撤回了自己那一份", "分出去")
                 .doesNotContain(PHONE);
         assertThat(pushes(other, kept)).doesNotContainKey("work-added");
+    }
+
+    @Test
+    void aLeaveListsOnlyJobsWithinTheScope() {
+        Colleague repairer = colleague(Role.STEWARD, null);
+        Colleague inside = colleague(Role.DISPATCHER, INSIDE);
+        Colleague outside = colleague(Role.DISPATCHER, OUTSIDE);
+        TicketNumber number = report(false);
+        assign(number, repairer);
+        change(number, TicketAction.ACCEPT, Actor.steward(repairer.id()), "");
+
+        repairer.phone().says("请假三天");
+
+        assertThat(weChat.awaitPush(inside.phone().openId(), "请假了").toString())
+                .contains("编号 " + number)
+                .doesNotContain(ROOM, "砸墙");
+        assertThat(weChat.awaitPush(outside.phone().openId(), "请假了").toString()).doesNotContain("编号");
     }
 }

@@ -183,7 +183,7 @@ class StaffPushesIT extends PushStories {
                         assertThat((String) row.get("said")).contains("市政").doesNotContain("单元", "砸墙", "4321", PHONE));
     }
 
-    /** A new kind of push needs a case here, or in {@link SharedReportPushesIT}. */
+    /** A new kind of push needs a case here, or in {@link NewsForStaffIT}. */
     @Test
     void noKindOfPushIsLeftOut() {
         assertThat(NotificationFiles.names())
@@ -219,6 +219,17 @@ class StaffPushesIT extends PushStories {
                         "work-because-carried-on",
                         "work-because-low-mark",
                         "work-because-not-fixed",
+                        "work-away",
+                        "work-away-jobs",
+                        "work-away-entered",
+                        "work-back",
+                        "work-back-entered",
+                        // BlockedCarIT and DeliveredKnowledgeIT have these.
+                        "work-car-hint",
+                        "work-car-owner",
+                        "work-car-unreached",
+                        "work-present-state",
+                        "work-no-longer-yours",
                         "work-contact",
                         "work-outside",
                         "work-today",

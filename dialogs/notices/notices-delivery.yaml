@@ -2,6 +2,7 @@
 present-state: |-
   编号 {ticket.number}（{ticket.title}，{ticket.place}）现在是：{note}{text}。
   由{staff.name}负责。
+present-state-no-visit: ，眼下没有约上门
 work-present-state: 您的编号 {ticket.number}（{ticket.title}，{ticket.place}）现在是：{note}{text}。
 work-no-longer-yours: 编号 {ticket.number}（{ticket.title}，{ticket.place}）不在您手上了，现在是：{ticket.status}。
 # 模板消息里加在标题前面。

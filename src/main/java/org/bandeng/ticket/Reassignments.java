@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.PlaceRepository;
@@ -12,6 +13,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.ticket.routing.AssignmentPolicy;
 import org.bandeng.ticket.routing.Deadlines;
+import org.bandeng.ticket.routing.PastOffers;
 import org.bandeng.ticket.routing.RoutingRules;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
@@ -22,6 +24,7 @@ import reactor.core.publisher.Mono;
 class Reassignments {
 
     private final TicketStore store;
+    private final TicketRepository tickets;
     private final PlaceRepository places;
     private final AreaRoleRepository areaRoles;
     private final RoutingRules rules;
@@ -68,7 +71,7 @@ class Reassignments {
 
     /** Returns the command for a stalled ticket: ask the next candidate, else escalate, else report it as overdue. */
     Mono<TicketCommand> escalateOrReassign(Ticket ticket, ChangeReason changeReason) {
-        return loadAssignmentPolicy().zipWith(store.assigneesAtCurrentLevel(ticket), (assignmentPolicy, asked) -> {
+        return loadAssignmentPolicy().zipWith(hadTheirTurn(ticket), (assignmentPolicy, asked) -> {
             // An accepted ticket is escalated, not offered to the next candidate.
             Optional<Assignment> next = ticket.status() == TicketStatus.DISPATCHED
                     ? assignmentPolicy.next(ticket, asked)
@@ -97,12 +100,22 @@ class Reassignments {
     /** Passes a declined ticket to the next candidate at its level, else to the next level, else to its dispatchers. */
     private Mono<TicketCommand> nextInLine(Ticket ticket, TicketCommand declined, AssignmentPolicy assignmentPolicy) {
         TicketCommand because = declined.because(declined.cause() == null ? ChangeReason.DECLINED : declined.cause());
-        return store.assigneesAtCurrentLevel(ticket).map(asked -> assignmentPolicy
+        return hadTheirTurn(ticket).map(asked -> assignmentPolicy
                 .next(ticket, asked)
                 .map(because::withAssignment)
                 .or(() -> assignmentPolicy.above(ticket).map(assignment -> because.asEscalation()
                         .withAssignment(assignment)))
                 .orElseGet(() -> because.withAssignment(assignmentPolicy.manual(ticket, null, null))));
+    }
+
+    /** Whoever lost the ticket only through another place or priority is asked again, before it climbs. */
+    private Mono<Set<StaffId>> hadTheirTurn(Ticket ticket) {
+        return store.assigneesAtCurrentLevel(ticket)
+                .zipWhen(
+                        asked -> tickets.history(ticket).collectList().map(PastOffers::of),
+                        (asked, past) -> asked.stream()
+                                .filter(each -> past.passed().contains(each) || each.equals(ticket.assignee()))
+                                .collect(Collectors.toSet()));
     }
 
     /** Only the deadlines of a matter for today depend on who is on duty. */

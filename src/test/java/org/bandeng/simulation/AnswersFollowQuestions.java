@@ -15,7 +15,8 @@ final class AnswersFollowQuestions implements Invariant {
     private enum Question {
         SURVEY("rate", "resolve"),
         VISIT("schedule/visit-(agreed|declined)", "schedule/visit-proposed"),
-        OFFER("accept|decline", "dispatch|decline|escalate");
+        // Any call to a job stands, whoever it is offered to meanwhile.
+        OFFER("accept|decline", "open");
 
         private final String answers;
         private final String renewals;

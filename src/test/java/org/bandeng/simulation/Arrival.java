@@ -47,7 +47,7 @@ record Arrival(String text, boolean template, LocalDateTime written) {
         for (String line : text.lines().toList()) {
             Matcher named = NUMBER.matcher(line);
             // A neighbour's ticket is shown without its number.
-            meant = named.find() ? named.group(1).equals(number) : meant && !line.contains("邻居已经报过");
+            meant = named.find() ? named.group(1).equals(number) : meant && !line.isEmpty() && !line.contains("邻居已经报过");
             if (meant) {
                 lines.add(line);
             }

@@ -54,7 +54,10 @@ final class AssigneesAreTold implements Invariant {
                 belief.assignee = person;
             }
         }
-        if (outcome.isOwnStep(person, ticket) && !outcome.eventsOf(ticket).isEmpty()) {
+        boolean accepts = outcome.actor() == person && outcome.had(ticket, "accept");
+        if (accepts
+                || (outcome.isOwnStep(person, ticket)
+                        && !outcome.eventsOf(ticket).isEmpty())) {
             sees(belief, has ? person : null, ticket);
         }
     }

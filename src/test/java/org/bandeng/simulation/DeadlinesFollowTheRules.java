@@ -101,6 +101,10 @@ final class DeadlinesFollowTheRules implements Invariant {
         }
         if (outcome.had(ticket, "dispatch/carried-on")) {
             possible.addAll(limits.getOrDefault(outcome.subject(), Set.of()));
+            outcome.before().values().stream()
+                    .map(TicketState::deadline)
+                    .filter(Objects::nonNull)
+                    .forEach(possible::add);
         }
         if (outcome.had(ticket, RESTARTS)) {
             possible.add(end(now, limitMinutes(ticket), ticket, counts));

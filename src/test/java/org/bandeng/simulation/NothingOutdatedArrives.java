@@ -4,6 +4,7 @@ import java.time.LocalDateTime;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A message that had to wait is still true when it arrives: of the ticket as it was before the step, or as it is after it. */
 final class NothingOutdatedArrives implements Invariant {
@@ -43,7 +44,8 @@ final class NothingOutdatedArrives implements Invariant {
         faults.put(
                 "a former place",
                 belief.place != null
-                        && !wording.releasesAssignee()
+                        && ticket.isOpen()
+                        && !isFormerAssignee(message.to(), ticket)
                         && !ticket.place().startsWith(belief.place));
         faults.put(
                 "a former proposal",
@@ -68,6 +70,10 @@ final class NothingOutdatedArrives implements Invariant {
                         && !ticket.is("waiting")
                         && !(ticket.isOpen() && belief.deadline.covers(ticket.deadline())));
         return faults;
+    }
+
+    private static boolean isFormerAssignee(@Nullable Person reader, TicketState ticket) {
+        return reader != null && reader.role == Person.Role.STEWARD && reader != ticket.assignee();
     }
 
     private static boolean isOver(SentMessage message, Outcome outcome) {

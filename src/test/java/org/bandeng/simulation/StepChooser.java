@@ -66,7 +66,8 @@ final class StepChooser {
             boolean possible =
                     switch (kind.name()) {
                         case "end-outage" -> month.hasOutage();
-                        case "wechat-recovers" -> month.isWeChatFailing();
+                        case "wechat-fails" -> !month.isWeChatFailing();
+                        case "wait-for-wechat" -> month.isWeChatFailing();
                         default -> true;
                     };
             return possible ? List.of(Step.NONE) : List.of();

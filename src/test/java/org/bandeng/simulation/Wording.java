@@ -23,7 +23,7 @@ record Wording(String text, LocalDateTime now) {
     private static final Pattern ANY_VISIT = Pattern.compile(TIME);
     private static final Pattern AGREED_VISIT =
             Pattern.compile("(?:约好了?，?|还是|约的是?|提醒您，)" + TIME + "(?![^，。\\n]*(?:要等|要重新|取消|不算))");
-    private static final Pattern NO_VISIT = Pattern.compile("上门[^。]*取消|取消了[^。]*上门|先别专门等|不派人来|已办结");
+    private static final Pattern NO_VISIT = Pattern.compile("上门[^。]*取消|取消了[^。]*上门|先别专门等|没有约上门|不派人来|已办结");
     private static final Pattern NOBODY_HAS_IT = Pattern.compile("(?:[0-9点半分午]|晚上)接单|等待接单|没有人接|换了?人|重新打开");
     private static final Pattern RELEASED = Pattern.compile("不用办|不在您手上|还没有人接，正在叫|退回了|已转给|办结了");
 

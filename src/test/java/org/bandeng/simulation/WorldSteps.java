@@ -39,7 +39,8 @@ final class WorldSteps {
                 StepKind.of("wechat-fails", 1)
                         .with("ADDRESS_NOT_LISTED", "ADDRESS_NOT_LISTED", "QUOTA", "BUSY", "DOWN", "TEMPLATES_REFUSED")
                         .does(move -> fails(move, Set.of(Fault.valueOf(move.value())))),
-                StepKind.of("wechat-recovers", 8).does(move -> fails(move, Set.of())));
+                StepKind.of("wait-for-wechat", 8)
+                        .does(move -> fails(move, Set.of()) && move.town().passes(Duration.ofMinutes(5))));
     }
 
     private static boolean waitsUntil(Move move) {

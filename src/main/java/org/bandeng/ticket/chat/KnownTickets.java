@@ -90,8 +90,11 @@ class KnownTickets implements TicketSource, ArrivalSource {
             lateral (select max(asked_at + (
                          select coalesce(d.sent_at, d.due_at) - m.created_at from message m join delivery d on d.message_id = m.id
                          where m.ticket_id = t.id and m.resident_id = who.sender_id and starts_with(m.choices, 'rate:')
-                           and m.created_at >= asked_at and %3$s order by m.id limit 1)) filter (where score is null) as survey_at,
-                     max(answered_at) as rated_at
+                           and m.created_at >= asked_at and not exists (select from message next where next.ticket_id = t.id
+                                   and next.resident_id = m.resident_id and next.id > m.id and next.notice in ('resolved', 'explained'))
+                               and %3$s order by m.id limit 1)) filter (where score is null) as survey_at,
+                     -- A rating cannot be corrected once the next survey is on its way.
+                    case when (array_agg(score order by id desc))[1] is not null then max(answered_at) end as rated_at
                  from survey where ticket_id = t.id and resident_id = who.sender_id) surveys
             where who.tickets or who.staff order by t.id desc offset 0""".formatted(MAX_TICKETS, StoredTicket.SELECT, Outbox.ARRIVED);
 

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant writtenAt, Instant at) {
 
+    private static final List<String> RESULTS = List.of("resolved", "explained");
+
     /** What a notice says. Every claim but {@link #WORDS} also ends when the ticket ends or reopens, or changes hands for its reader. */
     enum Claim {
         /** What a colleague has written, which is never outdated. */
@@ -86,6 +88,31 @@ record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant
                 && holds(claim);
     }
 
+    /** Returns whether later notices tell all that a dropped one would have, so that the present state need not take its place. */
+    static boolean isSuperseded(String notice, List<String> later) {
+        Claim claim = Claim.of(notice);
+        return later.stream()
+                .anyMatch(each -> Claim.of(each) == Claim.ALL
+                        || switch (claim) {
+                            case ALL -> false;
+                            case VISIT, NO_VISIT -> RESULTS.contains(each);
+                            case PLACE -> Claim.of(each) == claim;
+                            // Only the reopening names the place, which may have been renamed meanwhile.
+                            default ->
+                                !notice.equals("reopened")
+                                        && (tellsWhoHasIt(each)
+                                                || (claim == Claim.DEADLINE && Claim.of(each) == claim));
+                        });
+    }
+
+    /** A hold names nobody, and a call to the office does not say whose the ticket was. */
+    private static boolean tellsWhoHasIt(String notice) {
+        return Claim.of(notice) == Claim.STAGE
+                && !notice.startsWith("waiting-")
+                && !notice.equals(AssigneePushes.UNASSIGNED)
+                && !notice.equals(AssigneePushes.ALERTED);
+    }
+
     private boolean holds(Claim claim) {
         return switch (claim) {
             case WORDS, EVENT -> true;
@@ -107,9 +134,8 @@ record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant
     }
 
     private static boolean isRepeatedIn(List<String> later, String notice) {
-        List<String> results = List.of("resolved", "explained");
         return later.contains(notice)
-                || (results.contains(notice) && later.stream().anyMatch(results::contains));
+                || (RESULTS.contains(notice) && later.stream().anyMatch(RESULTS::contains));
     }
 
     boolean isReaders(Ticket ticket) {

@@ -124,7 +124,7 @@ class OutdatedNotices implements TicketNoticeReview {
 
     @Override
     public Mono<Void> replace(WaitingNotice dropped) {
-        if (isSuperseded(dropped)) {
+        if (NoticeValidity.isSuperseded(dropped.name(), dropped.later())) {
             return Mono.empty();
         }
         return historySince(dropped)
@@ -133,17 +133,6 @@ class OutdatedNotices implements TicketNoticeReview {
                 .filterWhen(validity -> isConcerned(dropped, validity))
                 .flatMap(validity -> asSeenBy(dropped, validity.now()))
                 .flatMap(seen -> assigneeOf(seen).flatMap(name -> outbox.put(presentState(dropped, seen, name))));
-    }
-
-    /** A notice about a visit may be the only one to say who has accepted the ticket, so only news of the stage stands in for it. */
-    private static boolean isSuperseded(WaitingNotice dropped) {
-        Claim claim = Claim.of(dropped.name());
-        return dropped.later().stream()
-                .map(Claim::of)
-                .anyMatch(later -> later == Claim.ALL
-                        || (claim == Claim.PLACE || claim == Claim.DEADLINE
-                                ? later == claim
-                                : later == Claim.STAGE && claim != Claim.ALL));
     }
 
     private Mono<String> assigneeOf(Ticket ticket) {
@@ -193,7 +182,7 @@ class OutdatedNotices implements TicketNoticeReview {
         Map<String, String> facts = formatterFor(dropped).notificationVariables(seen);
         facts.put("ticket.status", TicketFormatter.status(seen, texts));
         facts.put("note", formatterFor(dropped).statusWithDeadline(seen, texts));
-        facts.put("text", seen.comingVisit(clock.instant()).isPresent() ? formatter.visit(seen, texts) : "");
+        facts.put("text", visitAfter(dropped, seen));
         facts.put("time", formatter.timestamp(clock.instant()));
         facts.put("staff.name", assignee);
         facts.put(VERSION, String.valueOf(seen.version()));
@@ -213,6 +202,18 @@ class OutdatedNotices implements TicketNoticeReview {
                 Duration.ZERO,
                 Priority.LOW);
         return colleague == null ? message : message.toStaff(colleague);
+    }
+
+    /** The reader may still count on a visit that the dropped notice has moved or called off. */
+    private String visitAfter(WaitingNotice dropped, Ticket seen) {
+        if (seen.comingVisit(clock.instant()).isPresent()) {
+            return formatter.visit(seen, dialogs.notices());
+        }
+        Claim claim = Claim.of(dropped.name());
+        boolean aboutVisit = claim == Claim.VISIT
+                || claim == Claim.NO_VISIT
+                || (claim == Claim.ALL && !dropped.fact("text").isEmpty());
+        return aboutVisit ? dialogs.notices().render("present-state-no-visit", Map.of()) : "";
     }
 
     @Override

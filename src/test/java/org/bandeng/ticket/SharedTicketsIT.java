@@ -101,6 +101,16 @@ class SharedTicketsIT extends TownStories {
     }
 
     @Test
+    void aCorrectionOfAFollowedTicketMovesNoOwnOne() {
+        TicketNumber lamp = sharedLamp();
+        TicketNumber own = second.reports("3号楼1单元垃圾桶满了没人收");
+
+        second.says("编号" + lamp + " 地址说错了，是9号楼1单元");
+
+        assertThat(ticket(own).placeText()).contains("3号楼1单元");
+    }
+
+    @Test
     void aReportOutlastsTheReportersErasure() {
         TicketNumber lamp = sharedLamp();
         String erased = "select 1 from resident where erased_at is not null and id = " + idOf(first);

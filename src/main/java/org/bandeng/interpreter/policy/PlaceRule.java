@@ -125,7 +125,9 @@ public record PlaceRule(Situation situation, Message message) {
     /** Returns the change of the ticket that the words fit best, and of those that were reported with it at the same place. */
     private List<Move> moves(Decision decision, String words) {
         List<KnownTicket> chosen = ticketsOf(decision);
+        Optional<KnownTicket> named = situation.ticketNamedIn(message);
         List<KnownTicket> tickets = situation.ownOpenTickets().stream()
+                .filter(ticket -> named.map(ticket::equals).orElse(true))
                 .filter(ticket -> chosen.contains(ticket) || ticket.isToldWithin(CORRECTABLE))
                 .filter(ticket -> ticket.urgent()
                         || situation

@@ -8,7 +8,9 @@ merged-report: 编号 {number}（{place}）：{summary}
 work-merged-in: |-
   有一单并到了您的编号 {ticket.number}（{ticket.title}，{ticket.place}），请一起办。
   {note}
-work-unmerged: 编号 {note} 分出去另外办了。您的编号 {ticket.number}（{ticket.title}，{ticket.place}）请接着办。
+work-unmerged: |-
+  编号 {note} 分出去另外办了。
+  您的编号 {ticket.number}（{ticket.title}，{ticket.place}）请接着办。
 work-unfollowed: 编号 {ticket.number}（{ticket.title}，{ticket.place}）有一位跟着报的邻居撤回了自己那一份。别人报的还在，请接着办。
 work-rating-comment: 您办过的编号 {ticket.number}（{ticket.title}，{ticket.place}），居民评价时说：{note}
 # work-because- 开头的加在派单、转走的消息后面，说明原因。

@@ -72,12 +72,14 @@ public class NumberedMenus {
         // A survey may have been held for weeks, so a score right after it counts whatever its age.
         return sql.queryFirst(String.class, """
                         with last as (
-                            select m.choices, d.numbered and m.question is null as numbered, coalesce(d.sent_at, m.created_at) as at
+                            select m.id, m.ticket_id, m.choices, d.numbered and m.question is null as numbered, coalesce(d.sent_at, m.created_at) as at
                             from message m left join delivery d on d.message_id = m.id
                             where m.resident_id = $1 and (m.choices is not null or m.question ->> 'type' <> 'NONE')
                                 and (d.status is null or %s)
                             order by at desc, m.id desc limit 1)
-                        select choices from last where numbered and not ($3 and starts_with(choices, 'rate:'))
+                        select choices from last where numbered and not (starts_with(choices, 'rate:') and ($3 or exists (
+                            select 1 from message next where next.resident_id = $1 and next.ticket_id = last.ticket_id
+                                and next.id > last.id and next.notice in ('resolved', 'explained'))))
                             and not (($3 or starts_with(choices, 'rate:')) and exists (
                             select 1 from message said where said.resident_id = $1 and said.id <> $2 and said.created_at > last.at
                                 and said.author <> 'system' and said.kind not in ('report', 'event')))""".formatted(Outbox.ARRIVED), resident, messageId, asked)

@@ -126,6 +126,7 @@ final class ResidentsAreTold implements Invariant {
             belief.compareVisit(ticket, now, differs);
         }
         if (person == null || !ticket.isOpen()) {
+            belief.accepted = false;
             return;
         }
         belief.comparePlace(placeFor(person, ticket), differs);

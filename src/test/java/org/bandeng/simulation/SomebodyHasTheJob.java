@@ -83,11 +83,11 @@ final class SomebodyHasTheJob implements Invariant {
         return faults;
     }
 
-    /** People choose the end of a hold and the time of a visit themselves. */
+    /** People choose the end of a hold and the time of a visit themselves. A limit that is running does not move for a later leave. */
     private static boolean promisesEmptyHour(TicketState ticket, Outcome outcome) {
         LocalDateTime due = ticket.due();
-        return (outcome.had(ticket, "open")
-                        || !due.equals(outcome.former(ticket).due()))
+        TicketState before = outcome.former(ticket);
+        return (outcome.had(ticket, "open") || !(due.equals(before.due()) || due.equals(before.deadline())))
                 && !ticket.urgent()
                 && !ticket.is("waiting")
                 && ticket.visit() == null

@@ -120,7 +120,7 @@ record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant
             case DEADLINE -> hasSameStage() && Objects.equals(then.dueAt(), now.dueAt());
             case PLACE -> then.placeText().equals(now.placeText());
             case PROPOSAL -> hasSameProposal();
-            case VISIT -> hasSameVisit();
+            case VISIT -> hasSameVisit() && now.comingVisit(at).isPresent();
             case NO_VISIT -> now.appointment() == null || Objects.equals(then.appointment(), now.appointment());
             case ALL -> holds(Claim.DEADLINE) && hasSameVisit();
         };

@@ -69,7 +69,7 @@ class OutdatedNotices implements TicketNoticeReview {
 
     @Override
     public Mono<WaitingNotice> review(WaitingNotice notice) {
-        return historySince(notice).flatMap(history -> {
+        return historySince(notice).filterWhen(any -> isStillHere(notice)).flatMap(history -> {
             NoticeValidity validity = validity(notice, history);
             return Mono.just(notice)
                     .filter(written -> !isErased(written) && validity.holds(written.name(), written.later()))
@@ -96,6 +96,14 @@ class OutdatedNotices implements TicketNoticeReview {
                         .collect(Collectors.joining("\n")));
     }
 
+    /** A colleague who has left gets nothing more about residents. */
+    private Mono<Boolean> isStillHere(WaitingNotice notice) {
+        StaffId colleague = colleagueOf(notice);
+        return colleague == null
+                ? Mono.just(true)
+                : staff.findActive().any(member -> member.id().equals(colleague));
+    }
+
     private static boolean isErased(WaitingNotice notice) {
         return notice.text().isEmpty() && notice.facts().keySet().equals(Set.of(StaffMessages.RECIPIENT));
     }
@@ -117,7 +125,9 @@ class OutdatedNotices implements TicketNoticeReview {
             facts.put("deadline", formatterFor(notice).due(seen));
         }
         if (notice.name().equals("work-relocated")) {
-            facts.put("text", formatter.visit(seen, dialogs.notices()));
+            boolean over = seen.appointment() != null
+                    && seen.comingVisit(clock.instant()).isEmpty();
+            facts.put("text", over ? "" : formatter.visit(seen, dialogs.notices()));
         }
         return facts;
     }
@@ -128,7 +138,8 @@ class OutdatedNotices implements TicketNoticeReview {
             return Mono.empty();
         }
         return historySince(dropped)
-                .filter(history -> !hasActedLast(dropped, history))
+                .filterWhen(any -> isStillHere(dropped))
+                .filter(history -> Claim.of(dropped.name()) == Claim.PLACE || !hasActedLast(dropped, history))
                 .map(history -> validity(dropped, history))
                 .filterWhen(validity -> isConcerned(dropped, validity))
                 .flatMap(validity -> asSeenBy(dropped, validity.now()))

@@ -106,6 +106,7 @@ class TicketNotifications {
                         .distinctUntilChanged(earlier -> Arrays.asList(
                                 earlier.ticket().dueAt(),
                                 earlier.ticket().assignee(),
+                                earlier.ticket().office(),
                                 earlier.ticket().status()))
                         .last()
                         .map(TicketNotifications::repeats);

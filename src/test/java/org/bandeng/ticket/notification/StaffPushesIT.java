@@ -183,7 +183,7 @@ class StaffPushesIT extends PushStories {
                         assertThat((String) row.get("said")).contains("市政").doesNotContain("单元", "砸墙", "4321", PHONE));
     }
 
-    /** A new kind of push needs a case here, or in {@link NewsForStaffIT}. */
+    /** A new kind of push needs a case here, or in NewsForStaffIT, BlockedCarIT or DeliveredKnowledgeIT. */
     @Test
     void noKindOfPushIsLeftOut() {
         assertThat(NotificationFiles.names())
@@ -224,7 +224,6 @@ class StaffPushesIT extends PushStories {
                         "work-away-entered",
                         "work-back",
                         "work-back-entered",
-                        // BlockedCarIT and DeliveredKnowledgeIT have these.
                         "work-car-hint",
                         "work-car-owner",
                         "work-car-unreached",

@@ -427,26 +427,6 @@ stories:
           - /改成当天要办的事了/
           - 着急的话，请直接打电话 0551-65550102。
 
-  - case: 夜里催当天办的事，给出电话
-    on: "follow-up"
-    given:
-      ticket.number: "1013"
-      ticket.title: 停车问题
-      ticket.office: 幸福里物业
-      ticket.line: 编号 1013 停车问题：已派单
-      ticket.status: dispatched
-      ticket.due: 明天上午
-      ticket.today: "true"
-      office.open: "false"
-      office.night_phone: "0551-65550102"
-      reply: urge
-    turns:
-      - resident: 我现在就要出门
-        does: [Urge]
-        bot:
-          - 让您久等了，我已经替您催了幸福里物业。编号 1013 停车问题：已派单。着急就回复“人工”。
-          - 现在是下班时间，等不了请打值班电话 0551-65550102。
-
   - case: 刚登记就催
     on: "follow-up"
     given:

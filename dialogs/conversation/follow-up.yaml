@@ -106,10 +106,6 @@ steps:
     then:
       - ticket: urge
         note: "{request}"
-      - when: ticket.today && !office.open && office.night_phone != ""
-        then:
-          - say: 现在是下班时间，等不了请打值班电话 {office.night_phone}。
-            as: advice
       - when: ticket.fresh
         then:
           - say: 知道您着急，我已经替您催了{ticket.office}。

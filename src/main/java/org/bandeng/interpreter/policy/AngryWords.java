@@ -74,7 +74,8 @@ record AngryWords(Situation situation, Message message, ProblemReader problems) 
         boolean inPassing = command instanceof GeneralCommand.Complain complaint
                 ? isInPassing(complaint.words())
                 : command instanceof DialogCommand.Start start && isInPassing(start.request());
-        return inPassing && problems.isAnger(text);
+        return inPassing
+                && (command instanceof GeneralCommand.Complain ? problems.mayBeAnger(text) : problems.isAnger(text));
     }
 
     private boolean isInPassing(Input.Words words) {

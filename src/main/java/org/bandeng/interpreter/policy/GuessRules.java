@@ -164,8 +164,11 @@ record GuessRules(Situation situation, Message message, Readings readings) {
 
     /** A doubtful step changes no time, and its words still reach the other side. */
     private Command ifProbableStep(FollowUpCommand.Schedule step) {
-        double probability = readings.probabilityOf(
-                other -> other instanceof FollowUpCommand.Schedule same && same.step() == step.step());
+        // Calling a visit off says no to its time, too.
+        double probability = readings.probabilityOf(other -> other instanceof FollowUpCommand.Schedule same
+                && (same.step() == step.step()
+                        || (step.step() == FollowUpCommand.Schedule.Step.DECLINE
+                                && same.step() == FollowUpCommand.Schedule.Step.CANCEL)));
         double needed =
                 switch (step.step()) {
                     case ASK -> 0;

@@ -83,6 +83,12 @@ public record PlaceRule(Situation situation, Message message) {
     }
 
     private Decision ofTickets(Decision decision) {
+        // Only its reporter moves a ticket. The words must not move another one instead.
+        Optional<KnownTicket> followed = situation.ticketNamedIn(message).filter(ticket -> !ticket.isOwn());
+        if (followed.isPresent()
+                && MatterRules.meant(decision).stream().anyMatch(FollowUpCommand.Relocate.class::isInstance)) {
+            return Decision.Execute.of(FollowUpCommand.Comment.plain(followed.get(), message.words()));
+        }
         List<Move> moves = moves(decision, wordsOfMove(decision));
         if (moves.isEmpty()
                 || (decision instanceof Decision.Clarify which

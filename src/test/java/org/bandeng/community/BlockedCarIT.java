@@ -81,7 +81,7 @@ class BlockedCarIT extends StaffedOffice {
     }
 
     @Test
-    void aBlockedCarIsDueWithinTheHour() throws Exception {
+    void aBlockedCarIsDueWithinThreeHours() throws Exception {
         generate("枕流苑", "buildings=6", "units=1");
         worker("熊师傅", "保安", "枕流苑", 1);
         List<String> reports = List.of("有车堵着我的车出不去", "麻烦叫宁B12345挪下车", "帮我联系一下车主挪车", "我的车位被人占了", "我车被别人的车挡了 急着走");
@@ -90,7 +90,7 @@ class BlockedCarIT extends StaffedOffice {
             Ticket ticket = ticket(TestResident.of(program).reports("枕流苑" + (at + 1) + "号楼楼下，" + reports.get(at)));
             assertThat(Duration.between(ticket.openedAt(), ticket.assignment().resolveBy()))
                     .as(reports.get(at))
-                    .isLessThanOrEqualTo(Duration.ofMinutes(61));
+                    .isLessThanOrEqualTo(Duration.ofMinutes(181));
         }
     }
 

@@ -23,7 +23,7 @@ final class DeadlinesFollowTheRules implements Invariant {
 
     private static final int URGENT_HOURS = 4;
     private static final int TODAY_HOURS = 12;
-    private static final int BLOCKED_CAR_MINUTES = 60;
+    private static final int BLOCKED_CAR_MINUTES = 180;
     private static final int WORKING_DAY_MINUTES = 390;
     private static final int HOURS_AFTER_VISIT = 4;
     private static final String RESTARTS =

@@ -60,7 +60,7 @@ public record Routing(
             Map.of());
 
     /** A driver who cannot leave or park is waiting beside the car. */
-    private static final Limits CAR_IN_THE_WAY = new Limits(Duration.ofMinutes(15), Duration.ofHours(1));
+    private static final Duration CAR_IN_THE_WAY = Duration.ofHours(3);
 
     public Routing {
         levels = new EnumMap<>(levels);
@@ -84,11 +84,10 @@ public record Routing(
         }
     }
 
-    /** Returns the limits of a matter for today. One about parking is a matter for now. */
+    /** Returns the limits of a matter for today. One about parking has less time to be resolved. */
     public Limits today(String category) {
-        return category.equals("parking") && CAR_IN_THE_WAY.resolve.compareTo(today.resolve) < 0
-                ? CAR_IN_THE_WAY
-                : today;
+        boolean shorter = CAR_IN_THE_WAY.compareTo(today.resolve) < 0 && CAR_IN_THE_WAY.compareTo(today.accept) >= 0;
+        return category.equals("parking") && shorter ? new Limits(today.accept, CAR_IN_THE_WAY) : today;
     }
 
     /** Returns the area roles whose holders get tickets, from the lowest level up. */

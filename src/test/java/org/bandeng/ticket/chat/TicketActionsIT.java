@@ -75,7 +75,7 @@ class TicketActionsIT extends TownStories {
 
         TicketNumber number = opens("parking", false, true);
 
-        assertThat(hears(convenor, "编号 " + number)).contains("当天办", "还没有人接", "明天9:15");
+        assertThat(hears(convenor, "编号 " + number)).contains("当天办", "还没有人接", "明天11:00");
     }
 
     @Test
@@ -88,7 +88,7 @@ class TicketActionsIT extends TownStories {
         assertThat(does(auntLi, new DialogAction.FindTicket(number.toString())))
                 .containsEntry("ticket.late", "true")
                 .containsEntry("ticket.fresh", "false")
-                .containsEntry("ticket.due", "今天中午12点15分");
+                .containsEntry("ticket.due", "今天下午2点");
     }
 
     @Test
@@ -99,7 +99,7 @@ class TicketActionsIT extends TownStories {
         assertThat(does(auntLi, new DialogAction.Prioritize(number, "消防车进不来")))
                 .containsEntry("changed", "true")
                 .containsEntry("ticket.assignee", "赵师傅")
-                .containsEntry("ticket.due", "今天上午11点");
+                .containsEntry("ticket.due", "今天下午1点");
         assertThat(hears(fitterZhao, "消防车进不来")).contains("编号 " + number, "改成当天办");
         assertThat(does(auntLi, new DialogAction.Prioritize(number, "快点"))).containsEntry("changed", "false");
     }
@@ -112,7 +112,7 @@ class TicketActionsIT extends TownStories {
         does(auntLi, new DialogAction.Prioritize(number.toString(), "消防车进不来"));
 
         assertThat(ticket(number).assignee()).isNull();
-        assertThat(hears(convenor, "编号 " + number)).contains("消防车进不来", "明天9:15");
+        assertThat(hears(convenor, "编号 " + number)).contains("消防车进不来", "明天11:00");
     }
 
     @Test
@@ -152,7 +152,7 @@ class TicketActionsIT extends TownStories {
         TicketNumber number = opens("parking", false, false);
 
         sends("/inbox/tickets/" + number, "/priority", "priority=today");
-        hears(auntLi, "最晚今天上午10点15分接单");
+        hears(auntLi, "最晚今天中午12点接单");
         assertThat(page("/inbox?view=today").select(".entry").eachAttr("data-ticket"))
                 .containsExactly(number.toString());
         assertThat(clerk.get("/inbox/tickets.csv?view=today").body().lines()).allMatch(line -> line.contains(",当天办,"));

@@ -12,7 +12,7 @@ final class Agreement {
 
     /** Only a time or whom it is for may stand before the going: 我晚上过去 and 我替她去, but not 我很难过去 or 我上班去. */
     private static final Pattern GOING = Pattern.compile("那?[我俺]?(?:[今明后][天晚早]|[上中下]午|[早晚]上|周.|[0-9一二两三四五六七八九十]{1,2}点半?"
-            + "|现在|马上|这|[一等待]会儿?|下班后?|吃完饭|[替帮][他她]们?|可以|能|就)*(?<!^)过?[去来](?:看看|看一?下|一[趟下]|帮忙)?[吧啊呀哈]?");
+            + "|现在|马上|这|[一等待]会儿?|下班后?|吃完饭|[替帮][他她]们?|可以|能|就){0,12}(?<!^)过?[去来](?:看看|看一?下|一[趟下]|帮忙)?[吧啊呀哈]?");
 
     private Agreement() {}
 

@@ -11,12 +11,14 @@ final class AnswersFollowQuestions implements Invariant {
 
     private final Set<Asked> arrived = new HashSet<>();
 
+    /** An alert to the office asks anybody to take the ticket, so it stands while the offer moves on. */
+    private final Set<Asked> alerted = new HashSet<>();
+
     /** A question, with the events that answer it and those after which it has to be asked anew. */
     private enum Question {
         SURVEY("rate", "resolve"),
         VISIT("schedule/visit-(agreed|declined)", "schedule/visit-proposed"),
-        // Any call to a job stands, whoever it is offered to meanwhile.
-        OFFER("accept|decline", "open");
+        OFFER("accept|decline", "dispatch|decline|escalate");
 
         private final String answers;
         private final String renewals;
@@ -42,6 +44,9 @@ final class AnswersFollowQuestions implements Invariant {
 
     @Override
     public void check(Outcome outcome, Consumer<Violation> violations) {
+        outcome.messages().stream()
+                .filter(message -> message.notice().matches("work-(unassigned|alerted)"))
+                .forEach(message -> alerted.add(new Asked(message.ticketId(), Question.OFFER, message.to())));
         for (TicketState ticket : outcome.tickets()) {
             for (Question question : Question.values()) {
                 if (outcome.step().kind().startsWith("type-")
@@ -51,7 +56,8 @@ final class AnswersFollowQuestions implements Invariant {
                             outcome.violation("a question that did not arrive is answered", ticket, outcome.turns()));
                 }
                 if (outcome.had(ticket, question.renewals)) {
-                    arrived.removeIf(each -> each.ticket == ticket.id() && each.question == question);
+                    arrived.removeIf(
+                            each -> each.ticket == ticket.id() && each.question == question && !alerted.contains(each));
                 }
             }
             for (Person person : Person.values()) {

@@ -102,6 +102,7 @@ final class DeadlinesFollowTheRules implements Invariant {
         if (outcome.had(ticket, "dispatch/carried-on")) {
             possible.addAll(limits.getOrDefault(outcome.subject(), Set.of()));
             outcome.before().values().stream()
+                    .filter(shared -> shared.followers().contains(ticket.reporter()))
                     .map(TicketState::deadline)
                     .filter(Objects::nonNull)
                     .forEach(possible::add);

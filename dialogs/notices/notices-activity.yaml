@@ -91,6 +91,10 @@ announcement-list: |-
 announcement-line: 【{time}】{text}
 announcement-none: 最近没有新通知。回复“活动”“议题”，看看大家在做什么。
 announcement-none-without-home: 最近没有发给全社区的通知。告诉我您住哪栋楼，楼里的通知也能看到。
+announcement-confirm: 您是想停掉社区通知和活动邀请吗？
+announcement-confirm-options: |-
+  停掉/是/是的/对/对的/嗯/停/停了/停发/关掉/关了/不收/不收了/不要了/别发了/不要发了/退订
+  照常收/照常/收/要收/还要收/继续收/不停/别停/不是/不对/不
 announcement-stopped: 好的，社区通知和活动、投票的邀请不再发给您。您自己报的事有了进展，还有停水停电、施工和紧急情况，照样会发。想再收，回复“恢复通知”。
 announcement-resumed: 好的，社区通知和邀请照常发给您。回复“通知”，可以看最近的。
 announcement-list-words: 公告/最近有什么通知

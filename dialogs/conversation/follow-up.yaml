@@ -93,7 +93,7 @@ steps:
       - ask: again
         accept: yes-no
         label: 要不要重新打开
-        text: 是编号 {ticket.number}（{ticket.title}）没弄好吗？回复“是”，我马上重新打开，请他们再来。
+        text: 是编号 {ticket.number}（{ticket.title}）没弄好吗？回复“是”，我马上重新打开，请他们再来。还没看的话，看过再告诉我。
       - when: again
         then:
           - ticket: reopen

@@ -214,12 +214,7 @@ public final class CommandBuilder {
 
     /** Said again at the question whether to reopen, it is the answer. */
     private Command notFixed(KnownTicket ticket, Input.Words words) {
-        boolean asked = situation.isAskedBy("follow-up")
-                && situation
-                        .dialogQuestion()
-                        .filter(question -> question.type().equals("yes-no"))
-                        .isPresent();
-        return asked && new ProblemReader(situation, message).saysNotFixed(words.text())
+        return situation.isAskedToReopen() && new ProblemReader(situation, message).saysNotFixed(words.text())
                 ? new DialogCommand.Answer(Input.Words.of(Answer.of(true).text()))
                 : new FollowUpCommand.NotFixed(ticket, words);
     }

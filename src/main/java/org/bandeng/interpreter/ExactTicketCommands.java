@@ -137,7 +137,9 @@ public record ExactTicketCommands(Situation situation, Message message) {
         Function<KnownTicket, Duration> age = ticket -> Objects.requireNonNull(ticket.surveyed());
         List<KnownTicket> surveyed = situation.reported().stream()
                 .filter(ticket -> ticket.surveyed() != null)
-                .filter(ticket -> asked == null || age.apply(ticket).compareTo(asked.age()) < 0)
+                .filter(ticket -> asked == null
+                        || age.apply(ticket).compareTo(asked.age()) < 0
+                        || (!ambiguous && situation.isAskedToReopen()))
                 .sorted(Comparator.comparing(age))
                 .toList();
         boolean clear = !ambiguous && isFirstClearlyLater(surveyed, age);

@@ -133,6 +133,14 @@ public record Situation(
                 && !isAskedBy("emergency");
     }
 
+    /** Returns whether the open question is the follow-up script's only yes-or-no question: whether to reopen a ticket. */
+    public boolean isAskedToReopen() {
+        return isAskedBy("follow-up")
+                && dialogQuestion()
+                        .filter(question -> question.type().equals("yes-no"))
+                        .isPresent();
+    }
+
     /** Returns whether a command starts a script that opens a ticket. */
     public boolean startsReport(Command command) {
         return command instanceof DialogCommand.Start start

@@ -177,13 +177,16 @@ public final class CommandPolicy {
     public Decision decide() {
         Interpretation best = readings.best().orElse(null);
         FactRules facts = new FactRules(situation, message, readings);
+        ReopenRule reopening = new ReopenRule(situation, message);
         if (best != null && best.isExact() && !yieldsToAlarm(best)) {
-            Decision marked = new TodayRules(situation, message).markReports(facts.applyTo(ofExact(best)));
+            Decision marked =
+                    new TodayRules(situation, message).markReports(facts.applyTo(reopening.applyTo(ofExact(best))));
             return new AlarmGuard(situation, message, true)
                     .applyTo(new ParkingRules(situation, message, true).applyTo(marked));
         }
         Decision prioritized = new TodayRules(situation, message)
-                .applyTo(new ProtestRules(situation, message).applyTo(facts.applyTo(unlessAlarm(best))));
+                .applyTo(new ProtestRules(situation, message)
+                        .applyTo(facts.applyTo(reopening.applyTo(unlessAlarm(best)))));
         boolean exact = best != null && best.isExact();
         return new AlarmGuard(situation, message, exact)
                 .applyTo(new ParkingRules(situation, message, exact).applyTo(prioritized));

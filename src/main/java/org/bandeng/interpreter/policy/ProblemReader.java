@@ -83,13 +83,18 @@ public record ProblemReader(Situation situation, Message message) {
 
     /**
      * Returns whether the words themselves tell of a fault. After a resolution the model expects one, and finds it in 还没顾上看呢 too.
-     * So they must be an exact phrase, or state what would be a report by itself. What has not happened (没) may be the sender's own check.
+     * So a clause must be an exact phrase, or state what would be a report by itself.
      */
     public boolean saysNotFixed(String words) {
-        return situation.texts().isListed("not-fixed", words)
-                || (!words.contains("没")
+        return Clauses.of(words).stream().anyMatch(clause -> situation.texts().isListed("not-fixed", clause))
+                || (!mayNotKnow(words)
                         && Clauses.of(words).stream()
                                 .anyMatch(clause -> !QuestionForms.MARKS.occurIn(clause) && namesProblem(clause)));
+    }
+
+    /** What has not happened (没) may be the sender's own check. */
+    static boolean mayNotKnow(String words) {
+        return words.contains("没") || AnswerPatterns.isUnknown(words);
     }
 
     /** Returns whether the words say more than a remark does, and would be a report, a complaint or a question by themselves. */

@@ -90,6 +90,30 @@ class TrueRatingsIT extends TownStories {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            嗯 还没看呢 | false
+            是的 还没看 | false
+            对，我也不清楚 | false
+            是 | true
+            对 没错 | true
+            是的，没修好 | true
+            嗯 还是滴 | true
+            """)
+    void onlyAWholeYesReopens(String answer, boolean reopens) {
+        assertThat(resident.says("还没修好吧")).contains("没弄好吗");
+        resident.says(answer);
+
+        assertThat(ticket(leak).status().isOpen()).isEqualTo(reopens);
+    }
+
+    @Test
+    void aScoreCountsWhileTheBotAsksWhetherToReopen() {
+        assertThat(resident.says("还没修好吧")).contains("没弄好吗");
+
+        assertThat(resident.says("5")).contains("5 分").doesNotContain("没弄好吗");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"又坏了", "水龙头还在滴水"})
     void theResolverReadsWhyItWasReopened(String words) {
         assertThat(resident.says(words)).contains("已经重新打开");

@@ -111,6 +111,13 @@ class SharedTicketsIT extends TownStories {
     }
 
     @Test
+    void aReportAfterTheCorrectionOfAFollowedTicketIsRegistered() {
+        TicketNumber lamp = sharedLamp();
+
+        assertThat(second.says("编号" + lamp + " 地址说错了，是9号楼1单元。另外3号楼1单元垃圾桶满了没人收")).contains("登记好了");
+    }
+
+    @Test
     void aReportOutlastsTheReportersErasure() {
         TicketNumber lamp = sharedLamp();
         String erased = "select 1 from resident where erased_at is not null and id = " + idOf(first);

@@ -87,7 +87,10 @@ public record PlaceRule(Situation situation, Message message) {
         Optional<KnownTicket> followed = situation.ticketNamedIn(message).filter(ticket -> !ticket.isOwn());
         if (followed.isPresent()
                 && MatterRules.meant(decision).stream().anyMatch(FollowUpCommand.Relocate.class::isInstance)) {
-            return Decision.Execute.of(FollowUpCommand.Comment.plain(followed.get(), message.words()));
+            return new Decision.Execute(Stream.concat(
+                            Stream.of(FollowUpCommand.Comment.plain(followed.get(), message.words())),
+                            decision.commands().stream().filter(command -> !PASSIVE.contains(command.getClass())))
+                    .toList());
         }
         List<Move> moves = moves(decision, wordsOfMove(decision));
         if (moves.isEmpty()

@@ -4,7 +4,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.OpenId;
@@ -32,8 +31,6 @@ public class HeldMessages {
 
     /** More do not fit into several replies, and are read when their turn comes. */
     private static final int MOST = 30;
-
-    private static final Pattern QUESTION_MARK = Pattern.compile("[?？]");
 
     private final Sql sql;
     private final NumberedMenus numberedMenus;
@@ -77,9 +74,10 @@ public class HeldMessages {
                         .map(text -> new HeldMessage(
                                 row.id,
                                 lateMessages.withTime(text, row.createdAt, row.aiMade),
-                                row.asks(),
+                                row.choices != null || row.hasQuestion,
                                 row.unasked,
-                                row.urgent)));
+                                row.urgent,
+                                row.author.equals("staff"))));
     }
 
     private Mono<String> textOf(Row row) {
@@ -156,13 +154,6 @@ public class HeldMessages {
             boolean hasQuestion,
             boolean unasked,
             boolean urgent) {
-
-        /** A clerk's 几楼？ counts too, so that its answer rates no survey that came with it. */
-        boolean asks() {
-            return choices != null
-                    || hasQuestion
-                    || (author.equals("staff") && QUESTION_MARK.matcher(content).find());
-        }
 
         PendingMessage toMessage(JsonMapper json) {
             return new PendingMessage(

@@ -33,7 +33,7 @@ class LateMessages {
 
     private final Sql sql;
 
-    /** The tickets write to the outbox themselves. */
+    /** Lazy, because the ticket package depends on the outbox. */
     private final ObjectProvider<TicketNoticeReview> tickets;
 
     private final NoticeSource texts;
@@ -46,13 +46,11 @@ class LateMessages {
         if (!message.late()) {
             return Mono.just(message);
         }
-        return find("d.message_id = :id", new SqlParameters().with("id", message.messageId()))
-                .next()
-                .flatMap(row -> check(row).map(now -> message.asNotice(now.name(), now.facts())
-                        .withText(
-                                isFromEarlierDay(row) && RelativeDays.occurIn(now.text())
-                                        ? withTime(now.text(), row.createdAt, false)
-                                        : now.text())));
+        return find(message.messageId()).flatMap(row -> check(row).map(now -> message.asNotice(now.name(), now.facts())
+                .withText(
+                        isFromEarlierDay(row) && RelativeDays.occurIn(now.text())
+                                ? withTime(now.text(), row.createdAt, false)
+                                : now.text())));
     }
 
     /** Checks the messages whose delivery {@code d} meets a condition, in the order of a reply, until enough of them have passed. */
@@ -67,6 +65,10 @@ class LateMessages {
     String withTime(String text, Instant written, boolean aiMade) {
         String time = LocalDateTime.ofInstant(written, clock.getZone()).format(WRITTEN);
         return texts.notices().render(aiMade ? "held-ai-made" : "held", Map.of("time", time, "text", text));
+    }
+
+    private Mono<Row> find(long id) {
+        return find("d.message_id = :id", new SqlParameters().with("id", id)).next();
     }
 
     private Flux<Row> find(String condition, SqlParameters parameters) {
@@ -95,7 +97,7 @@ class LateMessages {
         return (row.ticketId == null ? Mono.just(dated) : tickets.getObject().review(dated))
                 .map(now -> isFromEarlierDay(row) ? now.withDates(LocalDate.now(clock)) : now)
                 .delayUntil(now -> now.equals(written) ? Mono.empty() : store(row, now))
-                .switchIfEmpty(Mono.defer(() -> drop(row, written).then(Mono.empty())));
+                .switchIfEmpty(Mono.defer(() -> drop(row.id).then(Mono.empty())));
     }
 
     private boolean isFromEarlierDay(Row row) {
@@ -126,13 +128,15 @@ class LateMessages {
     }
 
     /** A template message whose answer was lost may have arrived. */
-    private Mono<Void> drop(Row row, WaitingNotice notice) {
+    private Mono<Void> drop(long id) {
         return sql.update("""
                         update delivery set status = case when template_id is null then 'failed' else 'unconfirmed' end,
                             problem = $2, claimed_until = null
-                        where message_id = $1 and status in ('pending', 'sending', 'held')""", row.id, Outbox.OUTDATED)
+                        where message_id = $1 and status in ('pending', 'sending', 'held')""", id, Outbox.OUTDATED)
                 .filter(rows -> rows > 0)
-                .flatMap(rows -> tickets.getObject().replace(notice))
+                // Read again, because an earlier notice of the same batch may have been replaced since.
+                .flatMap(rows -> find(id))
+                .flatMap(row -> tickets.getObject().replace(row.toNotice(json)))
                 .as(transaction::transactional);
     }
 

@@ -2,6 +2,7 @@ package org.bandeng.notification;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Set;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.springframework.beans.factory.ObjectProvider;
@@ -18,6 +19,9 @@ class QuotaReserve {
 
     /** For the acceptance or the words that go with a picture, and the result. */
     private static final int LEFT_BY_PICTURES_AND_OUTAGES = 2;
+
+    /** These ask nothing, so no answer renews the quota. They leave one message for the result. */
+    private static final Set<String> PROGRESS = Set.of("in-progress", "progress");
 
     private final Sql sql;
     private final Clock clock;
@@ -38,6 +42,9 @@ class QuotaReserve {
     private static int leftBy(PendingMessage message) {
         if (message.unasked()) {
             return LEFT_BY_ANNOUNCEMENTS;
+        }
+        if (PROGRESS.contains(message.notice())) {
+            return 1;
         }
         return message.media() != null || message.notice().startsWith("outage-") ? LEFT_BY_PICTURES_AND_OUTAGES : 0;
     }

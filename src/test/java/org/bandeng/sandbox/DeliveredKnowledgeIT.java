@@ -5,84 +5,21 @@ import static org.awaitility.Awaitility.await;
 import static org.bandeng.sandbox.SandboxChats.PATIENCE;
 import static org.bandeng.sandbox.SandboxChats.hears;
 
-import java.net.URI;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Set;
-import org.bandeng.activity.Announcements;
 import org.bandeng.community.LinkCodes;
-import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
-import org.bandeng.notification.Notice;
-import org.bandeng.notification.NotificationService;
-import org.bandeng.support.Browser;
-import org.bandeng.support.Clerk;
-import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.Staff;
-import org.bandeng.support.TestEnvironment;
-import org.bandeng.support.TestProgram;
-import org.bandeng.support.TestResident;
-import org.bandeng.support.TestTime;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
-import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
-import org.bandeng.ticket.appointment.Appointment;
-import org.bandeng.ticket.appointment.AppointmentService;
-import org.bandeng.ticket.chat.TicketLinks;
-import org.bandeng.wechat.ApiCircuitBreaker;
 import org.bandeng.wechat.rights.AccountKind;
-import org.bandeng.wechat.rights.AccountRights;
-import org.jsoup.Jsoup;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** People know only what was delivered. No answer is taken for a question that did not arrive, and nothing outdated arrives. */
-class DeliveredKnowledgeIT {
-
-    private static TestProgram program;
-    private static SandboxChats chats;
-    private static Staff wangFang;
-    private static Clerk admin;
-    private static Browser browser;
-
-    private Phone zhou;
-    private TicketNumber number;
-
-    @BeforeAll
-    static void start() throws Exception {
-        program = TestEnvironment.sandbox();
-        chats = new SandboxChats(program);
-        browser = Browser.open(Browser.DESKTOP);
-        wangFang = Staff.wangFang(program);
-        admin = new Clerk(program);
-        admin.logIn("admin", Staff.PASSWORD);
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
-    }
-
-    /** An open ticket would make the next report a duplicate. */
-    @AfterEach
-    void tidyUp() {
-        program.bean(Faults.class).set(Set.of());
-        program.bean(ApiCircuitBreaker.class).reset().block();
-        program.rows("update announcement set stopped = true");
-        if (number != null && ticket("open").equals(true)) {
-            wangFang.does(TicketAction.WITHDRAW, number, "不用办了");
-        }
-    }
+class DeliveredKnowledgeIT extends LampStories {
 
     @ParameterizedTest
     @EnumSource(names = {"UNVERIFIED_SERVICE", "VERIFIED_SUBSCRIPTION"})
@@ -104,10 +41,11 @@ class DeliveredKnowledgeIT {
         assertThat(score()).hasToString("5");
     }
 
-    @Test
-    void aClerksQuestionComesWithoutTheSurvey() {
+    @ParameterizedTest
+    @ValueSource(strings = {"请问是几楼的灯？", "请问是几楼的灯", "您好 麻烦说下是几楼的灯"})
+    void aClerksQuestionComesWithoutTheSurvey(String question) {
         reports(AccountKind.UNVERIFIED_SERVICE);
-        wangFang.writes(number, "请问是几楼的灯？");
+        wangFang.writes(number, question);
         wangFang.does(TicketAction.ACCEPT, number, "");
         wangFang.resolves(number, "换了灯泡");
 
@@ -125,6 +63,15 @@ class DeliveredKnowledgeIT {
 
         assertThat(chats.says(zhou, yes)).contains("想约").doesNotContain("约好了");
         assertThat(chats.says(zhou, "可以")).contains("约好了");
+    }
+
+    @Test
+    void askingAboutAnUnseenResultGetsTheResult() {
+        reports(AccountKind.UNVERIFIED_SERVICE);
+        wangFang.does(TicketAction.ACCEPT, number, "");
+        wangFang.resolves(number, "换了灯泡");
+
+        assertThat(chats.says(zhou, "修好没")).contains("换了灯泡").doesNotContain("没弄好吗");
     }
 
     @Test
@@ -225,158 +172,5 @@ class DeliveredKnowledgeIT {
                 .filteredOn(line -> line.text().contains("想约"))
                 .singleElement()
                 .matches(line -> !line.text().contains("明天"));
-    }
-
-    @Test
-    void aLateReplyGoesByTemplate() throws Exception {
-        reports(AccountKind.VERIFIED_SERVICE);
-        fallsSilent(zhou);
-        assertThat(page("/inbox/tickets/" + number)).contains("会用模板消息告诉居民");
-
-        wangFang.writes(number, "请问是几楼的灯？");
-
-        hears(zhou, "给您留言：照明报修");
-        String link = program.bean(TicketLinks.class)
-                .pageOf(program.bean(TicketRepository.class).byNumber(number).block())
-                .orElseThrow();
-        browser.resize(Browser.PHONE).go(program.address() + URI.create(link).getPath());
-        browser.awaitWords("#replies", "请问是几楼的灯？");
-        browser.photograph("portal-replies-phone");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void picturesAndAnnouncementsLeaveRoomForTheResult(boolean silent) {
-        reports(AccountKind.VERIFIED_SUBSCRIPTION);
-        if (silent) {
-            fallsSilent(zhou);
-        }
-        ResidentId resident = new ResidentId((long) ticket("resident_id"));
-        for (int i = 0; i < 5; i++) {
-            announces("第" + i + "次消杀" + silent);
-            wangFang.shows(number, FakeWeChat.JPEG);
-            program.bean(NotificationService.class)
-                    .send(List.of(resident), Notice.of("outage-over"))
-                    .block();
-        }
-        await().atMost(PATIENCE)
-                .until(() -> program.rows("select 1 from broadcast").isEmpty());
-        settles();
-        wangFang.does(TicketAction.ACCEPT, number, "");
-        settles();
-        wangFang.resolves(number, "换了灯泡");
-        if (silent) {
-            chats.says(zhou, "你好");
-        }
-
-        assertThat(hears(zhou, "换了灯泡")).contains("1 到 5");
-    }
-
-    @Test
-    void aRefusalIsShownAndRepliesCarryWhatWaits() throws Exception {
-        reports(AccountKind.VERIFIED_SERVICE);
-        program.bean(Faults.class).set(Set.of(Fault.ADDRESS_NOT_LISTED, Fault.TOKENS_REFUSED));
-        wangFang.writes(number, "师傅下午过去");
-        await().atMost(PATIENCE).until(() -> program.bean(AccountRights.class).isRefused());
-        settles();
-
-        assertThat(page("/inbox")).contains("40164", "API IP 白名单");
-        assertThat(page("/inbox/tickets/" + number)).contains("微信现在不收我们的消息").doesNotContain("能直接送到");
-        browser.resize(Browser.DESKTOP)
-                .go(program.address() + "/inbox/tickets/" + number)
-                .logIn("admin");
-        browser.awaitWords("#refused-wechat", "白名单");
-        browser.photograph("refused-desktop");
-        browser.resize(Browser.PHONE).go(program.address() + "/inbox").awaitWords("#nobody-alerted", "不一定能提醒到手机");
-        browser.photograph("refused-phone");
-        assertThat(chats.says(zhou, "查进度")).contains("王芳：师傅下午过去");
-
-        program.bean(Faults.class).set(Set.of());
-        program.bean(ApiCircuitBreaker.class).reset().block();
-        assertThat(page("/inbox/tickets/" + number)).contains("能直接送到");
-        assertThat(page("/inbox")).doesNotContain("API IP 白名单");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"别再给我发通知了", "退订"})
-    void announcementsStopAndResume(String stop) {
-        reports(AccountKind.VERIFIED_SERVICE);
-        Object tickets = program.value("select count(*) from ticket");
-
-        assertThat(chats.says(zhou, stop)).contains("不再发给您", "您自己报的事", "恢复通知");
-        announces("周六义诊");
-        await().atMost(PATIENCE)
-                .until(() -> program.rows("select 1 from broadcast").isEmpty());
-        wangFang.writes(number, "师傅下午过去");
-
-        assertThat(hears(zhou, "师傅下午过去")).doesNotContain("周六义诊");
-        assertThat(chats.says(zhou, "最近有什么通知")).contains("周六义诊");
-        assertThat(chats.says(zhou, "通知")).contains("周六义诊");
-        assertThat(chats.says(zhou, "恢复通知")).contains("照常发给您");
-        announces("周日理发");
-        hears(zhou, "周日理发");
-        assertThat(program.value("select count(*) from ticket")).isEqualTo(tickets);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"以后不要给我推送这些通知了", "你们的通知我不想收了", "活动邀请别发给我了"})
-    void otherWordsStopAnnouncementsToo(String words) {
-        assertThat(chats.says(chats.newPhone(), words)).contains("不再发给您");
-    }
-
-    @Test
-    void otherWordsListAnnouncementsToo() {
-        announces("周三停车场画线");
-
-        assertThat(chats.says(chats.newPhone(), "这两天社区有啥通知吗？")).contains("最近的通知", "周三停车场画线");
-    }
-
-    private void reports(AccountKind kind) {
-        settles();
-        program.bean(SimulatedRights.class).play(kind);
-        program.bean(ApiCircuitBreaker.class).reset().block();
-        program.bean(AccountRights.class).check().block();
-        zhou = chats.newPhone();
-        String answer = chats.says(zhou, "3号楼2单元楼道灯坏了");
-        number = TestResident.numberIn(answer.contains("登记好了") ? answer : chats.says(zhou, "不是"));
-    }
-
-    private void proposes(int inDays) {
-        Instant time = TestTime.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofDays(inDays));
-        program.bean(AppointmentService.class)
-                .propose(number, Actor.staff(wangFang.id()), new Appointment(time, time), "")
-                .block();
-    }
-
-    private static void announces(String text) {
-        program.bean(Announcements.class)
-                .send(text, List.of(), Duration.ofDays(3), wangFang.id())
-                .block();
-    }
-
-    private static void fallsSilent(Phone phone) {
-        program.rows("delete from service_window where resident_id = (select id from resident where open_id = '%s')"
-                .formatted(phone.openId()));
-    }
-
-    /** Waits until the relay has tried every message that does not wait behind another. */
-    private static void settles() {
-        await().atMost(PATIENCE).until(() -> program.rows("""
-                select 1 from delivery d where status = 'sending' or status = 'pending' and not exists (
-                    select 1 from delivery where resident_id = d.resident_id and status = 'pending' and problem is not null)""").isEmpty());
-    }
-
-    private Object ticket(String column) {
-        return program.value("select " + column + " from ticket where number = " + number);
-    }
-
-    private Object score() {
-        return program.rows("select score from survey where ticket_id = " + ticket("id"))
-                .get(0)
-                .get("score");
-    }
-
-    private static String page(String path) throws Exception {
-        return Jsoup.parse(admin.get(path).body()).text();
     }
 }

@@ -47,6 +47,10 @@ record CombinedReply(String own, Occasion occasion, List<HeldMessage> carried, i
             if (room < 0 && !(own.isEmpty() && carried.isEmpty())) {
                 break;
             }
+            // A clerk may have asked 请问是几楼, with or without a question mark. The answer, 2, must not rate a survey.
+            if (message.asks() && carried.stream().anyMatch(HeldMessage::byStaff)) {
+                break;
+            }
             carried.add(message);
             if (message.asks()) {
                 break;

@@ -1,9 +1,6 @@
 package org.bandeng.conversation.reply;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
@@ -37,10 +34,6 @@ public class HeldUpdates {
     private final Promises promises;
     private final PublishedDialogs dialogs;
     private final Clock clock;
-
-    /** The messages whose replies have carried something. WeChat's refusal may end before it repeats their calls. */
-    private final Cache<String, Boolean> carriers =
-            Caffeine.newBuilder().expireAfterWrite(Duration.ofMinutes(1)).build();
 
     /** Returns whether nothing can be pushed, because of the kind of account or because WeChat refuses it for now. */
     public boolean onlyReplies() {
@@ -83,7 +76,6 @@ public class HeldUpdates {
         return held.findWaiting(sender)
                 .collectList()
                 .filter(waiting -> !waiting.isEmpty())
-                .doOnNext(waiting -> carriers.put(message.key(), true))
                 .zipWhen(
                         waiting -> occasion(message, after),
                         (waiting, occasion) -> CombinedReply.of(reply.text(), occasion, waiting))
@@ -100,26 +92,23 @@ public class HeldUpdates {
                 .onErrorReturn(reply);
     }
 
-    /** Adds the same messages to the reply to a call that WeChat repeats, because the first response was lost. */
+    /**
+     * Adds the same messages to the reply to a call that WeChat repeats, because the first response was lost. It looks for them on any
+     * account, because the first call may have met a refusal that has ended or that this instance has not seen.
+     */
     public Mono<Reply> addAgain(Reply reply, InboundMessage message) {
-        if (!canCarry(message) && !hasCarried(message)) {
-            return Mono.just(reply);
-        }
         return held.findCarried(message.key())
                 .collectList()
                 .filter(carried -> !carried.isEmpty())
                 .map(carried -> new CombinedReply(reply.text(), Occasion.FREE, carried, 0))
                 .map(combined -> new Reply(combined.text(dialogs.notices()), reply.messageId()))
-                .defaultIfEmpty(reply);
+                .defaultIfEmpty(reply)
+                .onErrorReturn(problem -> !canCarry(message), reply);
     }
 
     /** Holds the messages again that were added to a reply which missed its call. */
     public Mono<Void> putBack(InboundMessage message) {
-        return onlyReplies() || hasCarried(message) ? held.putBack(message.key()) : Mono.empty();
-    }
-
-    private boolean hasCarried(InboundMessage message) {
-        return carriers.getIfPresent(message.key()) != null;
+        return held.putBack(message.key());
     }
 
     /** WeChat shows no reply to reports and silent events, and none can be addressed to an unreadable message. */

@@ -105,7 +105,7 @@ record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant
                         });
     }
 
-    /** A hold names nobody, and a call to the office does not say whose the ticket was. */
+    /** Returns whether a notice says who has the ticket. Holds and alerts to the office do not. */
     private static boolean tellsWhoHasIt(String notice) {
         return Claim.of(notice) == Claim.STAGE
                 && !notice.startsWith("waiting-")
@@ -126,7 +126,7 @@ record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant
         };
     }
 
-    /** Whoever was called to an emergency is wanted until somebody has accepted it. */
+    /** An alert about an emergency stays true until somebody has accepted the ticket. */
     private boolean isOpenAlarm(String notice) {
         return now.urgent()
                 && now.allows(TicketAction.ACCEPT)

@@ -46,7 +46,7 @@ class OutdatedNotices implements TicketNoticeReview {
     /** The fact that names the ticket's version in a notice which announces no event. */
     private static final String VERSION = "ticket.version";
 
-    /** After these a colleague must not go on with a job, whatever has become of it. */
+    /** These notices tell a colleague to stop, so a dropped one is always replaced. */
     private static final Set<String> RELEASES = Set.of(
             AssigneePushes.PASSED_ON,
             AssigneePushes.TAKEN,
@@ -154,7 +154,7 @@ class OutdatedNotices implements TicketNoticeReview {
                 .defaultIfEmpty("");
     }
 
-    /** A colleague who has brought about the present state has seen it. A resident has read only the reply, which is enough for an end. */
+    /** Returns whether the recipient made the last change, and so knows the state. For a resident, only ending the ticket counts. */
     private static boolean hasActedLast(WaitingNotice notice, List<TicketEvent> history) {
         for (int i = history.size() - 1; i > 0; i--) {
             TicketEvent event = history.get(i);
@@ -211,7 +211,7 @@ class OutdatedNotices implements TicketNoticeReview {
                 new OutgoingMessage.Options(
                         name, facts, Map.of(), null, seen.id().value(), null, null, false, false),
                 Duration.ZERO,
-                Priority.LOW);
+                released ? Priority.NORMAL : Priority.LOW);
         return colleague == null ? message : message.toStaff(colleague);
     }
 

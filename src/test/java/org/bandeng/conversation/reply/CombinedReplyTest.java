@@ -15,14 +15,22 @@ class CombinedReplyTest {
     private static final NotificationTexts TEXTS = new NotificationTexts(
             Map.of("held-more", new Template("还有{count}条"), "held-more-after-answer", new Template("后面还有{count}条")));
 
-    private static final HeldMessage NEWS = new HeldMessage(1, "已接单", false, false, false);
-    private static final HeldMessage SURVEY = new HeldMessage(2, "请评价", true, false, false);
-    private static final HeldMessage ALARM = new HeldMessage(3, "着火了", true, false, true);
-    private static final HeldMessage LONG = new HeldMessage(4, "长".repeat(650), false, false, false);
+    private static final HeldMessage NEWS = new HeldMessage(1, "已接单", false, false, false, false);
+    private static final HeldMessage SURVEY = new HeldMessage(2, "请评价", true, false, false, false);
+    private static final HeldMessage ALARM = new HeldMessage(3, "着火了", true, false, true, false);
+    private static final HeldMessage LONG = new HeldMessage(4, "长".repeat(650), false, false, false, false);
 
     @Test
     void asksOnlyOneQuestion() {
         assertThat(text("不客气", Occasion.FREE, NEWS, SURVEY, SURVEY)).isEqualTo("不客气|已接单|请评价|后面还有1条");
+    }
+
+    @Test
+    void aClerksWordsComeAtOnceAndWithoutAQuestion() {
+        HeldMessage question = new HeldMessage(5, "您出来了吗", false, false, false, true);
+
+        assertThat(text("", Occasion.FREE, question, SURVEY)).isEqualTo("您出来了吗|还有1条");
+        assertThat(text("快打 119", Occasion.EMERGENCY, question)).isEqualTo("快打 119|您出来了吗");
     }
 
     @Test

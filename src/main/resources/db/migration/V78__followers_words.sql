@@ -18,5 +18,7 @@ from (select kept.id, array_agg(distinct value) as numbers
            unnest(string_to_array(concat_ws('、', duplicate.plate, duplicate.bay, duplicate.charger), '、')) value
       where value <> '' and not kept.words_forgotten
         and strpos(upper(concat_ws(' ', kept.summary, kept.words, kept.place_text)), upper(value)) = 0
+        and not exists (select 1 from ticket_event e
+                        where e.ticket_id = kept.id and e.actor = 'resident' and e.type = 'add' and strpos(upper(e.note), upper(value)) > 0)
       group by kept.id) brought
 where t.id = brought.id;

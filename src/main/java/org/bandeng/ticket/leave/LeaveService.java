@@ -138,7 +138,8 @@ public class LeaveService {
     private Flux<StaffMember> dispatchers(StaffMember member, StaffId by) {
         return staff.findOfficeStaffWithPushes()
                 .filter(each -> each.role().isAtLeast(StaffMember.Role.DISPATCHER))
-                .filter(each -> !each.id().equals(by) && !each.id().equals(member.id()));
+                .filter(each -> !each.id().equals(by) && !each.id().equals(member.id()))
+                .filterWhen(each -> leaves.backOn(each.id()).hasElement().map(away -> !away));
     }
 
     private Mono<Void> tellMember(StaffMember member, StaffId by, Notice notice, LocalDate back) {

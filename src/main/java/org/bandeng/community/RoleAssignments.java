@@ -69,7 +69,7 @@ public final class RoleAssignments {
                 .add(title)));
     }
 
-    /** Returns the roles of those who get pushes, as if all of them were on duty. Whoever is on leave stays away. */
+    /** Returns the roles of those who get pushes, as if all of them were on duty. Staff on leave are left out. */
     public RoleAssignments ignoringDuty() {
         BusinessCalendar always = BusinessCalendar.alwaysOpen();
         List<AreaRole> posts = roles().stream()

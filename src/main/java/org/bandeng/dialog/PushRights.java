@@ -22,8 +22,8 @@ public enum PushRights {
             return parts;
         }
         Rewordings promises = Rewordings.ofPromises(texts);
-        // A question only offers news, and its answer states the limit. An account that cannot push must still reword
-        // it.
+        // A promise inside a question gets its two-day note with the reply to the answer.
+        // An account that cannot push rewords it at once.
         if (parts.stream()
                 .filter(part -> this == NEVER || !part.is(Kind.QUESTION))
                 .noneMatch(part -> part.is(Kind.PROMISE) || promises.occurIn(part.text()))) {

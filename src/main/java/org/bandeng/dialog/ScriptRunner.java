@@ -237,7 +237,7 @@ final class ScriptRunner {
     }
 
     Step.Flow sayAndWait(String said) {
-        // As a placeholder, a number that the reply has named already is not said again.
+        // Restore the placeholder, so that the composer can omit a repeated ticket number.
         String number = displayText("ticket.number");
         String wording = number.isEmpty() ? said : said.replace("编号 " + number + "（", "编号 {ticket.number}（");
         turn.say(

@@ -156,7 +156,7 @@ public record ScheduleBuilder(Situation situation, Message message) {
     /** A resident's 晚上七点以后 says when they are usually at home, while a repairer's 下午三点 means today. Followers agree on nothing. */
     private Optional<Schedule.Period> timeIn(Input.Words words, KnownTicket ticket) {
         LocalDateTime now = message.reader().now();
-        // The day on which a repairer is back is no offer of a visit, whatever the model has made of it.
+        // The day on which a repairer is back is no offer of a visit, even if the model reads it as one.
         LeaveReader leave = new LeaveReader(now.toLocalDate(), words.text());
         if (ticket.isAssigned() && (leave.namesReturn() || leave.isCommand())) {
             return Optional.empty();

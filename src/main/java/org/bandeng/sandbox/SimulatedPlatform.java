@@ -105,7 +105,7 @@ public class SimulatedPlatform {
             return 41001;
         }
         Instant until = tokens.get(token);
-        // WeChat checks the address when it issues a token, so that fault ends the old token to show at once.
+        // WeChat checks the address only when it issues a token, so refuse the old token too.
         if (until == null || faults.has(Fault.TOKENS_REFUSED) || faults.has(Fault.ADDRESS_NOT_LISTED)) {
             return 40001;
         }

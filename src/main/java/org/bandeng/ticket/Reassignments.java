@@ -108,7 +108,7 @@ class Reassignments {
                 .orElseGet(() -> because.withAssignment(assignmentPolicy.manual(ticket, null, null))));
     }
 
-    /** Whoever lost the ticket only through another place or priority is asked again, before it climbs. */
+    /** A colleague who lost the ticket only through a change of place or priority is asked again before it climbs. */
     private Mono<Set<StaffId>> hadTheirTurn(Ticket ticket) {
         return store.assigneesAtCurrentLevel(ticket)
                 .zipWhen(

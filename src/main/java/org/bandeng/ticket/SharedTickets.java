@@ -150,7 +150,7 @@ public class SharedTickets {
                         .last(opened));
     }
 
-    /** Whoever had the shared ticket is offered this one, unless they are away or it cannot wait for them. A time to accept that is running does not start again. */
+    /** Offers the new ticket to the shared ticket's assignee, unless they are away, or off duty while it is pressing. A running limit to accept is kept. */
     private static Assignment sameAssignee(Ticket shared, AssignmentPolicy policy) {
         Optional<Assignment> other = shared.countsElapsedTime() || policy.isAway(shared.assignee())
                 ? policy.forToday(shared)

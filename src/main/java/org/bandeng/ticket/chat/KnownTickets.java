@@ -165,7 +165,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
                 });
     }
 
-    /** Words such as 好的 take no job whose offer has not arrived. Whoever names the job or the step knows of it. */
+    /** Words such as 好的 take no job whose offer has not arrived. Words that name the job or the step still count. */
     private static boolean isBareAnswer(MessageContext context) {
         return context.content() instanceof InboundMessage.Content.Text said
                 && said.choice().isEmpty()

@@ -16,7 +16,7 @@ import org.bandeng.ticket.staff.Mentions;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Tells the assignee, and whoever has asked an owner, what has become of the request. */
+/** Tells the assignee, and the staff who have asked an owner, what has become of the request. */
 @Component
 @RequiredArgsConstructor
 class OwnerNews {

@@ -200,7 +200,7 @@ public record AssignmentPolicy(
         return above(ticket.level(), RoutingCriteria.of(ticket), declined);
     }
 
-    /** Like {@link #above(Ticket)}, but also to a street without people here. Whoever does that by hand tells the street themselves. */
+    /** Like {@link #above(Ticket)}, but also to a street without people here. Staff who do that by hand tell the street themselves. */
     public Optional<Assignment> aboveByHand(Ticket ticket) {
         return above(ticket).or(() -> routing()
                 .above(ticket.level())

@@ -118,7 +118,7 @@ public class TicketStatistics {
                 group by resolver_id order by key""".formatted(TicketTotals.LOWEST_GOOD_RATING, PERIOD), period(from, until, visibility));
     }
 
-    /** A rating counts for whoever resolved that round, even if all their tickets have gone to others since. */
+    /** A rating counts for the colleague who resolved that round, even if all their tickets have gone to others since. */
     private static List<Group> withOwnRatings(List<Group> groups, List<Rated> ratings) {
         Map<String, Rated> left = new LinkedHashMap<>();
         ratings.forEach(each -> left.put(each.key, each));

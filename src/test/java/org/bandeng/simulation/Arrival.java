@@ -46,8 +46,10 @@ record Arrival(String text, boolean template, LocalDateTime written) {
         boolean meant = false;
         for (String line : text.lines().toList()) {
             Matcher named = NUMBER.matcher(line);
-            // A neighbour's ticket is shown without its number.
-            meant = named.find() ? named.group(1).equals(number) : meant && !line.isEmpty() && !line.contains("邻居已经报过");
+            // A neighbour's ticket is shown without its number, and a new report's place comes before its number.
+            meant = named.find()
+                    ? named.group(1).equals(number)
+                    : meant && !line.isEmpty() && !line.contains("邻居已经报过") && !line.startsWith("地点按");
             if (meant) {
                 lines.add(line);
             }

@@ -47,6 +47,10 @@ final class AssigneesAreTold implements Invariant {
                 sees(belief, has ? person : null, ticket);
             }
             Wording wording = arrival.wording();
+            if (wording.offersJob()) {
+                // A job that is offered anew keeps only the visit that the offer names.
+                belief.visit = null;
+            }
             belief.read(wording, ticket, ticket.place());
             if (wording.releasesAssignee()) {
                 belief.assignee = null;

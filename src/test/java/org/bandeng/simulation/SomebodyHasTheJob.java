@@ -20,6 +20,9 @@ final class SomebodyHasTheJob implements Invariant {
     /** The tickets that went up on purpose or after failed work. The repairers below are not asked again. */
     private final Set<Long> raised = new HashSet<>();
 
+    /** The limits that each ticket has had. One comes back when the visit that replaced it is called off. */
+    private final Map<Long, Set<LocalDateTime>> limits = new HashMap<>();
+
     private final Set<String> reported = new HashSet<>();
 
     @Override
@@ -32,6 +35,7 @@ final class SomebodyHasTheJob implements Invariant {
                         violations.accept(outcome.violation(rule, ticket, ticket));
                     }
                 });
+                limits.computeIfAbsent(ticket.id(), id -> new HashSet<>()).add(ticket.due());
             }
         }
     }
@@ -66,6 +70,7 @@ final class SomebodyHasTheJob implements Invariant {
                         && ticket.assigneeId() == 0
                         && !raised.contains(ticket.id())
                         && ticket.isEverydayJob()
+                        && !ticket.stairwell().isEmpty()
                         && town.onDutyFor(ticket, outcome.now())
                                 .anyMatch(
                                         person -> !hadTheirTurn.get(ticket.id()).contains(person)));
@@ -84,10 +89,15 @@ final class SomebodyHasTheJob implements Invariant {
     }
 
     /** People choose the end of a hold and the time of a visit themselves. A limit that is running does not move for a later leave. */
-    private static boolean promisesEmptyHour(TicketState ticket, Outcome outcome) {
+    private boolean promisesEmptyHour(TicketState ticket, Outcome outcome) {
         LocalDateTime due = ticket.due();
         TicketState before = outcome.former(ticket);
-        return (outcome.had(ticket, "open") || !(due.equals(before.due()) || due.equals(before.deadline())))
+        return (outcome.had(ticket, "open")
+                        || !(due.equals(before.due())
+                                || due.equals(before.deadline())
+                                || (before.visit() != null
+                                        && limits.getOrDefault(ticket.id(), Set.of())
+                                                .contains(due))))
                 && !ticket.urgent()
                 && !ticket.is("waiting")
                 && ticket.visit() == null

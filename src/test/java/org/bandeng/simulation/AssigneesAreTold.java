@@ -42,13 +42,15 @@ final class AssigneesAreTold implements Invariant {
     }
 
     private static void update(Belief belief, Person person, boolean has, TicketState ticket, Outcome outcome) {
+        belief.interrupted |= !has;
         for (Arrival arrival : outcome.told(person, ticket)) {
             if (arrival.template()) {
                 sees(belief, has ? person : null, ticket);
             }
             Wording wording = arrival.wording();
-            if (wording.offersJob()) {
-                // A job that is offered anew keeps only the visit that the offer names.
+            if (wording.offersJob() && belief.interrupted) {
+                // A job that comes back from somebody else starts without a visit. Its assignee is asked on accepting.
+                belief.interrupted = false;
                 belief.visit = null;
             }
             belief.read(wording, ticket, ticket.place());

@@ -24,6 +24,10 @@ final class Belief {
 
     boolean open;
     boolean accepted;
+
+    /** Whether a colleague has been without the job since its last offer. */
+    boolean interrupted;
+
     String lastWords = "";
 
     /** Takes the place, the visit and the time limits from a message. */

@@ -1,5 +1,5 @@
 # 几位居民报的是同一件事。一位撤回或者改了，别人报的照常办。
-carried-on: 一起报这件事的邻居撤回或者改了自己那一单。您报的照常办，请记编号 {ticket.number}（{ticket.title}，{ticket.place}）。现在是：{note}。
+carried-on: 一起报这件事的邻居撤回或者改了自己那一单。您报的照常办，请记编号 {ticket.number}（{ticket.title}，{ticket.place}），由{staff.name}负责。现在是：{note}。
 withdrawn-for-you: 好的，编号 {ticket.number}（{ticket.title}）撤回了，这一单不派人来了。邻居也报了这件事，他们的另外照常办。要是撤错了，24 小时内跟我说“恢复”就行。
 unfollowed: 好的，您那一份不办了，编号 {ticket.number}（{ticket.title}）的进展不再告诉您。邻居报的照常办。
 place-shared: 编号 {ticket.number}（{ticket.title}）是邻居报的，地点没有改，您的话记上了。您那件事在别处的话，告诉我在哪里、怎么了，我另外登记。

@@ -122,7 +122,7 @@ label-duty-unconfirmed: 值班的没回话：
 label-poll-ended: 投票截止了：
 label-negotiation-attention: 请主持人看：
 merged: 编号 {ticket.number}（{ticket.title}）和另一单说的是同一件事，已经合到一起办，有进展照样告诉您。
-merge-undone: 对不起，编号 {ticket.number}（{ticket.title}）和另一单不是一件事，还是单独给您办。现在是：{note}。
+merge-undone: 对不起，编号 {ticket.number}（{ticket.title}）和另一单不是一件事，还是单独给您办，由{staff.name}负责。现在是：{note}。
 reply: "{staff.name}：{text}"
 hand-back: 工作人员先说到这里。我是小板凳，有事继续跟我说就行。
 test-message: 这是{name}发的测试消息。您看到它，说明公众号已经接通了。

@@ -55,7 +55,9 @@ class SharedTicketsIT extends TownStories {
         assertThat(own)
                 .extracting(Ticket::place, Ticket::category, Ticket::assignee, Ticket::dueAt)
                 .containsExactly(before.place(), "lighting", zhao, before.dueAt());
-        assertThat(hears(second, "照常办")).contains("编号 " + own.number(), "最晚").doesNotContain("602");
+        assertThat(hears(second, "照常办"))
+                .contains("编号 " + own.number(), "最晚", "由赵师傅负责")
+                .doesNotContain("602");
         assertThat(heard(second, "withdrawn|relocated")).isEmpty();
         assertThat(hears(fitterZhao, "一起报的邻居")).contains("编号 " + own.number(), "老人下楼");
         assertThat(pageOf(own).text()).contains("老人下楼").doesNotContain("602");

@@ -58,6 +58,7 @@ record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant
                         "withdrawn",
                         "merged",
                         "offered",
+                        "details",
                         "unassigned",
                         "alerted",
                         "passed-on" -> STAGE;

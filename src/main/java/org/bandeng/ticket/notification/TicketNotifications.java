@@ -136,6 +136,8 @@ class TicketNotifications {
                 .filter(repeated -> !repeated)
                 .flatMap(news -> Mono.justOrEmpty(
                                 notice.equals(TicketChange.DISPATCHED)
+                                                || event.action() == TicketAction.UNMERGE
+                                                || event.cause() == ChangeReason.CARRIED_ON
                                         ? ticket.assignee()
                                         : event.actor().staff())
                         .flatMap(who -> name(who, ticket))

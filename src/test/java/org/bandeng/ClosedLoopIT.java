@@ -245,6 +245,7 @@ class ClosedLoopIT {
         weChat.awaitPush(stewardChen.openId(), "派给您一单，编号 " + number);
         stewardChen.says("接单 " + number);
         assertThat(stewardChen.says("办不了 " + number)).contains("6. 按规定不能这样办");
+        assertThat(stewardChen.says(number + " 明天下午3点上门")).contains("为什么办不了");
         assertThat(stewardChen.says("6，白天合规装修，社区不能拦")).contains("跟居民说明了");
         weChat.awaitPush(auntLi.openId(), "跟您说明一下：按规定不能这样办。白天合规装修");
 

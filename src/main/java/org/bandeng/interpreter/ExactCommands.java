@@ -227,7 +227,16 @@ public record ExactCommands(Situation situation, Message message) {
                 .dialogQuestion()
                 .filter(asked ->
                         (situation.isAskedBy("work") && !mayProposeVisit(asked, words)) || isBareValue(asked, words))
-                .map(asked -> new AnswerBuilder(situation, message).toDialog(words));
+                .map(asked -> isVisitForJob(words)
+                        ? new DialogCommand.RepeatQuestion(words)
+                        : new AnswerBuilder(situation, message).toDialog(words));
+    }
+
+    /** 1013 明天3点上门 may be typed past the question why a job cannot be done. As the answer, it would end that job. */
+    private boolean isVisitForJob(Input.Words words) {
+        return words.analysis().time() != null
+                && situation.tickets().stream()
+                        .anyMatch(job -> job.isAssigned() && words.text().startsWith(job.number()));
     }
 
     /** An assignee who is asked for a job, and names a time, may have gone on to a visit. */

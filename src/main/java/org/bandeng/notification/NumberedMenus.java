@@ -70,16 +70,18 @@ public class NumberedMenus {
         }
         int typed = Character.digit(number.group(1).codePointAt(0), 10);
         // A survey may have been held for weeks, so a score right after it counts whatever its age.
+        // A menu ends when its question is asked anew, even if the new one has not arrived.
         return sql.queryFirst(String.class, """
                         with last as (
-                            select m.id, m.ticket_id, m.choices, d.numbered and m.question is null as numbered, coalesce(d.sent_at, m.created_at) as at
+                            select m.id, m.ticket_id, m.notice, m.choices, d.numbered and m.question is null as numbered, coalesce(d.sent_at, m.created_at) as at
                             from message m left join delivery d on d.message_id = m.id
                             where m.resident_id = $1 and (m.choices is not null or m.question ->> 'type' <> 'NONE')
                                 and (d.status is null or %s)
                             order by at desc, m.id desc limit 1)
-                        select choices from last where numbered and not (starts_with(choices, 'rate:') and ($3 or exists (
-                            select 1 from message next where next.resident_id = $1 and next.ticket_id = last.ticket_id
-                                and next.id > last.id and next.notice in ('resolved', 'explained'))))
+                        select choices from last where numbered and not ($3 and starts_with(choices, 'rate:')) and not exists (
+                            select 1 from message next where next.resident_id = $1 and next.ticket_id = last.ticket_id and next.id > last.id
+                                and (next.choices is not null and next.notice = last.notice
+                                    or starts_with(last.choices, 'rate:') and next.notice in ('resolved', 'explained')))
                             and not (($3 or starts_with(choices, 'rate:')) and exists (
                             select 1 from message said where said.resident_id = $1 and said.id <> $2 and said.created_at > last.at
                                 and said.author <> 'system' and said.kind not in ('report', 'event')))""".formatted(Outbox.ARRIVED), resident, messageId, asked)

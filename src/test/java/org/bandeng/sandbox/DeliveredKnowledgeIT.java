@@ -80,14 +80,13 @@ class DeliveredKnowledgeIT extends LampStories {
         StaffId zhao = new StaffId((long) program.value("select id from staff where name = '赵师傅'"));
         Phone phone = chats.newPhone();
         chats.says(phone, "绑定 " + program.bean(LinkCodes.class).issue(zhao).block());
-        program.bean(TicketService.class)
-                .change(
-                        number,
-                        TicketCommand.of(TicketAction.DISPATCH, Actor.staff(wangFang.id()), "")
-                                .withAssignee(zhao))
-                .block();
+        dispatchTo(zhao);
 
         assertThat(chats.says(phone, "好的")).contains("派给您一单，编号 " + number);
+        assertThat(ticket("status")).isEqualTo("dispatched");
+        chats.says(phone, "退回 " + number + " 我在外地");
+        dispatchTo(zhao);
+        assertThat(chats.says(phone, "1")).contains("派给您一单，编号 " + number);
         assertThat(ticket("status")).isEqualTo("dispatched");
         chats.says(phone, "1");
         assertThat(ticket("status")).isEqualTo("accepted");
@@ -172,5 +171,14 @@ class DeliveredKnowledgeIT extends LampStories {
                 .filteredOn(line -> line.text().contains("想约"))
                 .singleElement()
                 .matches(line -> !line.text().contains("明天"));
+    }
+
+    private void dispatchTo(StaffId assignee) {
+        program.bean(TicketService.class)
+                .change(
+                        number,
+                        TicketCommand.of(TicketAction.DISPATCH, Actor.staff(wangFang.id()), "")
+                                .withAssignee(assignee))
+                .block();
     }
 }

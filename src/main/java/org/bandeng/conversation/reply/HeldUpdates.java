@@ -10,6 +10,7 @@ import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.inbound.InboundMessage.Content;
 import org.bandeng.conversation.reply.CombinedReply.Occasion;
 import org.bandeng.conversation.state.StoredConversation;
+import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.ReplyComposer;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.notification.AccountChannels;
@@ -134,9 +135,15 @@ public class HeldUpdates {
         if (after.isInEmergency(clock.instant())) {
             return Mono.just(Occasion.EMERGENCY);
         }
-        return after.dialogState().top() != null
+        DialogFrame top = after.dialogState().top();
+        return top != null && !isAboutStrayDigit(top)
                 ? Mono.just(Occasion.QUESTION)
                 : held.replyAsks(message.key()).map(asks -> asks ? Occasion.QUESTION : Occasion.FREE);
+    }
+
+    /** A digit that fits nothing may be meant for a question that is still held, so that one must not wait behind ours. */
+    private static boolean isAboutStrayDigit(DialogFrame frame) {
+        return frame.answered().isEmpty() && frame.opening().text().strip().matches("\\p{Nd}");
     }
 
     private Reply withNothingHeld(Reply reply, InboundMessage message) {

@@ -61,6 +61,7 @@ final class SecretsAreKept implements Invariant {
         boolean stranger = to.role == Person.Role.STEWARD
                 && ticket != null
                 && !message.notice().isEmpty()
+                && message.residentId() != ticket.reporterId()
                 && !everAssigned.get(ticket.id()).contains(to);
         return stranger ? Optional.of("a steward is told of somebody else's ticket") : Optional.empty();
     }

@@ -4,31 +4,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
-import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 
 /** Joins the commands of one message that are one thing to the resident. */
 record CommandJoiner(Situation situation, Message message, ReportBuilder reports) {
 
     List<Command> join(List<Command> commands) {
-        return withReportsTogether(withOneNote(commands));
-    }
-
-    /** A number with a remark is one note on the ticket, and needs one reply: 到了打这个电话，我姓赵. */
-    private List<Command> withOneNote(List<Command> commands) {
-        if (commands.size() != 2) {
-            return commands;
-        }
-        for (int i = 0; i < 2; i++) {
-            if (commands.get(i) instanceof GeneralCommand.SetContact contact
-                    && commands.get(1 - i) instanceof FollowUpCommand.Comment comment
-                    && !comment.reply().equals("anonymous")
-                    && comment.ticket().number().equals(contact.ticket())) {
-                return List.of(new GeneralCommand.SetContact(
-                        contact.name(), contact.phone(), contact.ticket(), message.words()));
-            }
-        }
-        return commands;
+        return withReportsTogether(commands);
     }
 
     private List<Command> withReportsTogether(List<Command> commands) {

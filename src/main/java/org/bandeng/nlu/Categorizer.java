@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Classifies a message in stages, cheapest first: exact match, character model, embeddings. */
 final class Categorizer {
@@ -26,13 +27,14 @@ final class Categorizer {
 
     private final List<String> verbatimCategories;
     private final CharacterModel characters;
-    private final NearestExamples meanings;
+    private final @Nullable NearestExamples meanings;
 
     /**
      * @param examples sentences by category
      * @param characters the model trained on those examples
+     * @param meanings the same examples by meaning; null if the character model always decides
      */
-    Categorizer(Map<String, List<String>> examples, CharacterModel characters) {
+    Categorizer(Map<String, List<String>> examples, CharacterModel characters, @Nullable NearestExamples meanings) {
         Map<Long, String> categories = new HashMap<>();
         // Sorted, so that a sentence which two categories share keeps its category after a restart.
         new TreeMap<>(examples)
@@ -42,11 +44,7 @@ final class Categorizer {
                 categories.keySet().stream().mapToLong(Long::longValue).toArray());
         verbatimCategories = List.copyOf(categories.values());
         this.characters = characters;
-        meanings = new NearestExamples(examples);
-    }
-
-    NearestExamples meanings() {
-        return meanings;
+        this.meanings = meanings;
     }
 
     /** All categories, the most probable first. */
@@ -67,7 +65,8 @@ final class Categorizer {
             byCharacters.replaceAll((category, probability) -> category.equals(said) ? 1.0 : 0.0);
             return new Guesses(ordered(byCharacters), Analysis.Stage.VERBATIM);
         }
-        if (byCharacters.values().stream().anyMatch(probability -> probability >= CHARACTER_MODEL_THRESHOLD)) {
+        if (meanings == null
+                || byCharacters.values().stream().anyMatch(probability -> probability >= CHARACTER_MODEL_THRESHOLD)) {
             return new Guesses(ordered(byCharacters), Analysis.Stage.CHARACTERS);
         }
         Map<String, Double> byMeaning = meanings.probabilities(words, analyses);

@@ -155,13 +155,10 @@ public final class ExampleUnderstanding implements Understanding {
     private Models learned(CharacterModel characters) {
         CompletableFuture<TextVectorizer> beside =
                 CompletableFuture.supplyAsync(() -> new TextVectorizer(examples.values()), OWN_THREAD);
-        Categorizer categorizer = new Categorizer(examples, characters);
+        NearestExamples meanings = new NearestExamples(examples);
+        Categorizer categorizer = new Categorizer(examples, characters, meanings);
         TextVectorizer vectorizer = beside.join();
-        return new Models(
-                characters,
-                categorizer,
-                vectorizer,
-                new FaqMatcher(faq, questions, vectorizer, categorizer.meanings()));
+        return new Models(characters, categorizer, vectorizer, new FaqMatcher(faq, questions, vectorizer, meanings));
     }
 
     private Categorizer categorizer() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.bandeng.chinese.Excerpt;
+import org.jspecify.annotations.Nullable;
 
 /** Finds what any passage of a message says. In a long message, anger and background would dilute the words that matter. */
 public final class PassageClassifier {
@@ -30,7 +31,12 @@ public final class PassageClassifier {
 
     /** Takes the packaged model for these sentences by label, or trains one in a few seconds. */
     public PassageClassifier(Map<String, List<String>> examples) {
-        categorizer = new Categorizer(examples, TrainedModels.shipped().get(examples, false));
+        this(examples, null);
+    }
+
+    /** Creates one that asks the nearest examples in doubt. */
+    PassageClassifier(Map<String, List<String>> examples, @Nullable NearestExamples meanings) {
+        categorizer = new Categorizer(examples, TrainedModels.shipped().get(examples, false), meanings);
     }
 
     /** Returns for each label how probable it is that the text or one of its passages says it. */

@@ -24,8 +24,12 @@ final class TodayExamples {
     private static final double SAME_PROBLEM = 0.8;
 
     /** Holds the published list and a draft. A change of advice or season needs no new model. */
-    private static final LoadingCache<Map<String, String>, PassageClassifier> CLASSIFIERS =
-            Caffeine.newBuilder().maximumSize(2).build(written -> new PassageClassifier(withOwn(written)));
+    private static final LoadingCache<Map<String, String>, PassageClassifier> CLASSIFIERS = Caffeine.newBuilder()
+            .maximumSize(2)
+            .build(written -> {
+                Map<String, List<String>> all = withOwn(written);
+                return new PassageClassifier(all, new NearestExamples(all));
+            });
 
     /** The label of each sentence in the list. */
     private final Map<String, String> written = new TreeMap<>();

@@ -84,17 +84,6 @@ class ScheduleBuilderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1086 11月26日上午10点上门", "1086 周五下午两点过去", "编号1086 后天上午九点"})
-    void aTimeForAJobThatHasGoneStartsNoReport(String text) {
-        ForcedReadings forced = ForcedReadings.of("'staff':true", text);
-
-        assertThat(forced.outcomes())
-                .flatMap(outcome -> outcome.decision().commands())
-                .isNotEmpty()
-                .noneMatch(forced.situation()::startsReport);
-    }
-
-    @ParameterizedTest
     @CsvSource({"我请假三天，11月28号回来", "回趟老家，周五回来", "休息两天 下周一上班"})
     void aDayOfReturnIsNoVisitWhateverTheModelGuesses(String text) {
         List<TurnSituation.Ticket> jobs = List.of(job("1003", "road-drainage", "马桶堵了", "3号楼2单元501", "1m", null));

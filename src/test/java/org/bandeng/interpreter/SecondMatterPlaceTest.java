@@ -83,11 +83,8 @@ class SecondMatterPlaceTest {
                 new Label(Verb.RELOCATE, "", "t1", "说错了是5号楼1单元"),
                 new Label(Verb.START, "nearby", "t1", "另外门厅灯也不亮"));
 
-        assertThat(Stream.concat(Stream.of(split), forced.outcomes().stream().map(ForcedReadings.Outcome::decision)))
-                .allSatisfy(decision -> {
-                    assertThat(decision.commands()).anyMatch(FollowUpCommand.Relocate.class::isInstance);
-                    assertThat(places(decision)).containsExactly("5号楼1单元");
-                });
+        assertThat(split.commands()).anyMatch(FollowUpCommand.Relocate.class::isInstance);
+        assertThat(places(split)).containsExactly("5号楼1单元");
     }
 
     @ParameterizedTest

@@ -234,9 +234,7 @@ public final class CommandPolicy {
     }
 
     private Decision ofGuess(Interpretation best) {
-        List<Command> guessed = new StatedRating(situation, message).applyTo(guesses.commands(best));
-        List<Command> commands = guessed.stream()
-                .filter(command -> guessed.stream().noneMatch(other -> outdates(other, command)))
+        List<Command> commands = guesses.commands(best).stream()
                 .sorted(Comparator.comparingInt(CommandPolicy::rank))
                 .toList();
         List<Command> ends = commands.stream().filter(CommandPolicy::endsTicket).toList();
@@ -263,16 +261,6 @@ public final class CommandPolicy {
             }
         }
         return commands.size() == 1 ? ofSingle(commands.get(0)) : new Decision.Execute(commands);
-    }
-
-    /** Beside a new deadline, a status would name the old one. Nobody restores a ticket to withdraw it. */
-    private static boolean outdates(Command change, Command other) {
-        return change instanceof FollowUpCommand first
-                && other instanceof FollowUpCommand second
-                && first.ticket().equals(second.ticket())
-                && ((first instanceof FollowUpCommand.RaisePriority
-                                && List.of("choice", "when", "registered").contains(second.reply()))
-                        || (first instanceof FollowUpCommand.Restore && second instanceof FollowUpCommand.Withdraw));
     }
 
     private static Decision askAgain(List<Command> before, GeneralCommand.AskAgain again) {

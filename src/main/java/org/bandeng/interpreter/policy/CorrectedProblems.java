@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.interpreter.Clauses;
@@ -44,8 +43,6 @@ record CorrectedProblems(Situation situation, Message message, ProblemReader pro
             return laterMatter(ticket, decision)
                     .or(() -> denied(ticket, decision))
                     .or(() -> namedAgain(ticket, decision))
-                    .or(() -> guessed(ticket, decision))
-                    .or(() -> explained(ticket, decision))
                     .or(() -> wrongFee(ticket, decision));
         }
         return ticket.isFinished() ? leftBehind(ticket, decision) : Optional.empty();
@@ -71,23 +68,6 @@ record CorrectedProblems(Situation situation, Message message, ProblemReader pro
                 .map(problem -> MatterRules.withCommands(
                         report(problem, message.words(), decision),
                         new RepeatedReports(situation, message, problems)::applyTo));
-    }
-
-    /** 就是蟑螂 settles a category that the report's own words left in doubt. */
-    private Optional<Decision> explained(KnownTicket ticket, Decision decision) {
-        if (!isRemark(decision, ticket)
-                || !ticket.isToldWithin(CommandPolicy.ONE_TALK)
-                || problems.has("another", message.text())
-                || isOf(ticket, ticket.words())) {
-            return Optional.empty();
-        }
-        return problems.problemIn(message.text())
-                .filter(problem -> !problem.isOf(ticket) && problems.isSureReport(problem.words()))
-                .map(Problem::script)
-                .filter(script -> ProblemReader.namesSubject(message.text(), script))
-                .filter(script -> problems.categoryOf(ticket.words()).isEmpty()
-                        || problems.possibleCategories(ticket.words()).anyMatch(script::equals))
-                .map(script -> corrected(ticket, script.name(), decision));
     }
 
     /** Whoever repairs a charger refunds nothing, so a wrong fee is no remark on that job. */
@@ -150,41 +130,6 @@ record CorrectedProblems(Situation situation, Message message, ProblemReader pro
                 .map(clause -> clause.contains("不是") ? clause.replace("不是" + deniedIn(clause), "") : clause)
                 .collect(Collectors.joining("，"));
         return problems.concreteIn(affirmed).stream().findFirst().filter(problem -> !problem.isOf(ticket));
-    }
-
-    /** A guessed correction takes the whole message, so that its second half opens no ticket. */
-    private Optional<Decision> guessed(KnownTicket ticket, Decision decision) {
-        return decision.commands().stream()
-                .flatMap(command ->
-                        command instanceof FollowUpCommand.Recategorize guess ? Stream.of(guess) : Stream.empty())
-                .findFirst()
-                .filter(any -> !announcesAnother())
-                .map(guess -> corrected(ticket, categoryFor(guess), decision));
-    }
-
-    private String categoryFor(FollowUpCommand.Recategorize guess) {
-        KnownTicket ticket = guess.ticket();
-        String meant = Clauses.of(
-                        CorrectionParser.withoutNegatedPart(guess.words().text()))
-                .get(0);
-        // 不是汽车，是电瓶车 only insists on what the ticket says.
-        boolean insists = ticket.words().contains(meant.substring(meant.indexOf('是') + 1));
-        boolean concrete = situation
-                .scripts()
-                .named(guess.script())
-                .filter(ProblemReader::isConcrete)
-                .isPresent();
-        if (insists && problems.concreteIn(ticket.words()).stream().anyMatch(problem -> problem.isOf(ticket))) {
-            return "";
-        }
-        return concrete
-                ? guess.script()
-                : otherProblem(ticket)
-                        .or(() -> problems.concreteIn(ticket.words()).stream()
-                                .filter(problem -> !problems.isConcrete(ticket) && isNamed(problem, ticket))
-                                .findFirst())
-                        .map(problem -> problem.script().name())
-                        .orElse(guess.script());
     }
 
     /** The other commands stay, but for those that misread the rest of the correction as a report or as the end of the job. */

@@ -76,21 +76,11 @@ record GuessRules(Situation situation, Message message, Readings readings) {
         boolean maybeReport = best.commands().stream().allMatch(command -> HIDING.contains(command.getClass()))
                 && reports.total() >= CommandPolicy.MAYBE_REPORT;
         Interpretation chosen = unsplit(maybeReport ? reports.best().orElse(best) : best);
-        List<Command> commands = forToday(chosen, reports).orElse(chosen).commands().stream()
+        return forToday(chosen, reports).orElse(chosen).commands().stream()
                 .map(command -> reportBesideAddress(command).orElseGet(() -> ifProbable(command)))
                 .map(this::besideRating)
                 .distinct()
                 .toList();
-        // The replacement of one command may hold the words of another.
-        return commands.size() > 1
-                        && commands.stream().allMatch(FollowUpCommand.Comment.class::isInstance)
-                        && commands.stream()
-                                        .map(command -> ((FollowUpCommand) command).ticket())
-                                        .distinct()
-                                        .count()
-                                == 1
-                ? List.of(FollowUpCommand.Comment.plain(((FollowUpCommand) commands.get(0)).ticket(), message.words()))
-                : commands;
     }
 
     /** Returns the reading that makes a report, or the ticket of a remark, a matter for today, if that is likely enough. */

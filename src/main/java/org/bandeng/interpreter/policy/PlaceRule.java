@@ -13,7 +13,6 @@ import org.bandeng.community.Place;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
-import org.bandeng.interpreter.Clauses;
 import org.bandeng.interpreter.EmergencyBuilder;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
@@ -25,8 +24,6 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.command.Label;
-import org.bandeng.interpreter.command.Verb;
 
 /** Lets a place that differs from a ticket's correct the ticket or lead to one question, whatever the words were taken for. */
 public record PlaceRule(Situation situation, Message message) {
@@ -56,30 +53,7 @@ public record PlaceRule(Situation situation, Message message) {
         if (draft.isOpen()) {
             return draft.applyTo(decision);
         }
-        return ofTickets(correctionAndReport(decision).orElse(decision));
-    }
-
-    /** 另外 after a correction begins a second matter, also if the message was read as one. */
-    private Optional<Decision> correctionAndReport(Decision decision) {
-        String text = message.text();
-        int cut = Clauses.cuts(text).stream()
-                .filter(at -> at > 0 && Clauses.beginsWithConnective(text.substring(at)))
-                .findFirst()
-                .orElse(0);
-        if (cut == 0 || decision.commands().size() > 1 || situation.emergency() != null) {
-            return Optional.empty();
-        }
-        String first = Clauses.part(text, 0, cut);
-        return moves(decision, first).stream()
-                .filter(move -> move.change().kind() == PlaceChange.Kind.CORRECTS)
-                .findFirst()
-                .flatMap(move -> new ProblemReader(situation, message)
-                        .problemIn(text.substring(cut))
-                        .filter(ProblemReader.Problem::isConcrete)
-                        .map(problem -> new Decision.Execute(List.of(
-                                commands(move, first).get(0),
-                                new ReportBuilder(situation, message)
-                                        .start(problem.script(), message.words(problem.words()))))));
+        return ofTickets(decision);
     }
 
     private Decision ofTickets(Decision decision) {
@@ -100,7 +74,7 @@ public record PlaceRule(Situation situation, Message message) {
         }
         Move first = moves.get(0);
         if (first.change().kind() == PlaceChange.Kind.ALSO) {
-            return alsoThere(first.ticket(), decision);
+            return askInsteadOfMoving(decision);
         }
         if (namesNewProblem(decision, first)) {
             return decision;
@@ -327,16 +301,6 @@ public record PlaceRule(Situation situation, Message message) {
                                 0,
                                 shown(relocate.words().analysis().place(), relocate.ticket()))))
                 .orElse(decision);
-    }
-
-    private Decision alsoThere(KnownTicket ticket, Decision decision) {
-        boolean noted = decision instanceof Decision.Execute
-                && decision.commands().stream().allMatch(PlaceRule::isNote);
-        return new ReportBuilder(situation, message)
-                .start(new Label(Verb.START, "also", ticket.number(), message.text()))
-                .filter(report -> noted)
-                .<Decision>map(Decision.Execute::of)
-                .orElseGet(() -> askInsteadOfMoving(decision));
     }
 
     /** Returns the commands that still have something to do beside the place. */

@@ -3,11 +3,8 @@ package org.bandeng.interpreter.policy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
-import org.bandeng.interpreter.Clauses;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.ReportBuilder;
@@ -42,49 +39,16 @@ record ProtestRules(Situation situation, Message message) {
             return decision;
         }
         KnownTicket ticket = subject.orElseThrow();
-        return otherReport(decision, ticket)
-                .orElseGet(() -> decision.commands().size() == 1
-                                && isOtherMatter(decision.commands().get(0), ticket)
-                        ? decision
-                        : answered(protest, decision, ticket));
-    }
-
-    /** In 电梯也停了，今天就得修, the deadline is that of the new problem. */
-    private Optional<Decision> otherReport(Decision decision, KnownTicket ticket) {
-        if (situation.isTakingReport()
-                || !NewMatter.isChat(message.text())
-                || decision.commands().stream()
-                        .anyMatch(command ->
-                                situation.startsReport(command) || command instanceof FollowUpCommand.Recategorize)) {
-            return Optional.empty();
-        }
-        ProblemReader problems = new ProblemReader(situation, message);
-        return problems.problemIn(Clauses.of(message.text()).get(0))
-                .filter(problem -> isNew(problem) && AnswerPatterns.describesProblem(problem.words()))
-                .filter(problem -> !isConsequence(problem, problems))
-                .map(problem -> reporting(problem, decision, ticket));
+        return decision.commands().size() == 1
+                        && isOtherMatter(decision.commands().get(0), ticket)
+                ? decision
+                : answered(protest, decision, ticket);
     }
 
     /** 臭死了 and 灯都不亮 say why the ticket cannot wait. */
     private static boolean isConsequence(Problem problem, ProblemReader problems) {
         return !ProblemReader.namesSubject(problem.words(), problem.script())
                 && (problems.has("consequence", problem.words()) || !problems.isSureReport(problem.words()));
-    }
-
-    private Decision reporting(Problem problem, Decision decision, KnownTicket ticket) {
-        Input.Words words = message.words();
-        Command report = new ReportBuilder(situation, message)
-                .start(problem.script(), words.withAnalysis(words.analysis().withToday(true)));
-        List<Command> commands = Stream.concat(
-                        decision.commands().stream()
-                                .filter(command ->
-                                        !(command instanceof FollowUpCommand || command instanceof GeneralCommand.Ask))
-                                .filter(command -> staysBeside(command, ticket)),
-                        Stream.of(report))
-                .toList();
-        return asks(Confirmation.Kind.DANGER, decision)
-                ? decision.withCommands(commands)
-                : new Decision.Execute(commands);
     }
 
     private boolean isNew(Problem problem) {

@@ -51,15 +51,21 @@ record QuestionRules(Situation situation, Message message, List<AskedQuestion> q
         if (misread.isPresent() || !mayApply(decision, situation)) {
             return misread.orElse(decision);
         }
-        Optional<Command> continued = new QuestionFollowUps(situation, message).insteadOf(decision);
-        Decision meant = new PriceQuestion(situation, message).applyTo(decision);
-        return continued.<Decision>map(Decision.Execute::of).orElseGet(() -> withAnswers(meant, situation, message));
+        boolean onlyAsked = situation.dialogQuestion().isEmpty()
+                && QuestionForms.ONLY_ASKED.occurIn(message.text())
+                && decision.commands().stream()
+                        .anyMatch(command -> command instanceof GeneralCommand.Ask
+                                || command instanceof GeneralCommand.Unclear
+                                || situation.startsReport(command));
+        return onlyAsked
+                ? Decision.Execute.of(new GeneralCommand.Inform("received"))
+                : withAnswers(decision, situation, message);
     }
 
     private static Decision withAnswers(Decision decision, Situation situation, Message message) {
         List<AskedQuestion> questions = new QuestionReader(situation, message).read();
         if (questions.isEmpty()) {
-            return new RemarkRules(situation, message).applyTo(decision);
+            return decision;
         }
         QuestionRules rules = new QuestionRules(situation, message, questions);
         if (decision instanceof Decision.Clarify) {

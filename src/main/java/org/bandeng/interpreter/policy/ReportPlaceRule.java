@@ -3,19 +3,13 @@ package org.bandeng.interpreter.policy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import org.bandeng.dialog.ConversationState;
-import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.interpreter.Clauses;
-import org.bandeng.interpreter.HomeAddress;
-import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.Message;
-import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -24,16 +18,8 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 /** Settles the place of a new report whose own words name no building or spot, from what was said beside or before them. */
 record ReportPlaceRule(Situation situation, Message message) {
 
-    /** A thing that locates a problem: 台阶 in 台阶旁的信报箱. */
-    private static final Pattern LANDMARK = Pattern.compile("(\\p{IsHan}{2})(?=旁|边上|附近|跟前|那[里儿边]|[上里]的|的.{1,4}也)");
-
-    private static final List<String> EVERYWHERE = List.of("小区", "物业", "你们", "我们", "我家", "社区");
-
     Decision applyTo(Decision decision) {
-        if (decision instanceof Decision.Execute && answersPausedReport(decision.commands())) {
-            return new Decision.Execute(
-                    List.of(new DialogCommand.Resume(message.words()), new DialogCommand.Answer(message.words())));
-        }
+
         List<Command> commands = decision.commands().stream()
                 .map(command -> command instanceof DialogCommand.Start start ? located(start, decision) : command)
                 .toList();
@@ -59,27 +45,6 @@ record ReportPlaceRule(Situation situation, Message message) {
                                 && Clauses.beginsWithConnective(request.text()))
                 .map(place -> at(request, place))
                 .orElseGet(() -> known.isOne() ? request : after(earlier, request));
-    }
-
-    /** The address of a report that was interrupted at the question for it is no second report. */
-    private boolean answersPausedReport(List<Command> commands) {
-        List<ConversationState.Draft> paused = situation.dialog().paused();
-        if (paused.isEmpty() || situation.dialog().top() != null || commands.size() != 1) {
-            return false;
-        }
-        DialogFrame draft = paused.get(paused.size() - 1).stack().get(0);
-        return commands.get(0) instanceof DialogCommand.Start start
-                && start.script().equals(draft.dialog())
-                && asksForPlace(draft.dialog())
-                && !draft.answers().containsKey("place")
-                && !draft.opening().analysis().place().named()
-                && new PlaceChangeReader(
-                                new KnownPlace(message.reader(), null, ""),
-                                draft.opening().text(),
-                                draft.dialog())
-                        .read(message.text())
-                        .filter(PlaceChange::alone)
-                        .isPresent();
     }
 
     private boolean asksForPlace(String script) {
@@ -163,17 +128,14 @@ record ReportPlaceRule(Situation situation, Message message) {
                     ? awayFromComplainant(request)
                     : guessed(request);
         }
-        Input.Words located = referringBack(request)
-                .map(this::awayFromComplainant)
-                .or(() -> EarlierPlace.inTalk(situation, message).map(earlier -> after(earlier, request)))
+        Input.Words located = EarlierPlace.inTalk(situation, message)
+                .map(earlier -> after(earlier, request))
                 .orElse(request);
         if (located.analysis().place().named()) {
             return located;
         }
         // A street lamp is not in the resident's flat.
-        return PlaceHint.in(request.text()) == PlaceHint.GROUNDS && takesHome(request)
-                ? unlocated(request)
-                : onFloorOfHome(request);
+        return PlaceHint.in(request.text()) == PlaceHint.GROUNDS && takesHome(request) ? unlocated(request) : request;
     }
 
     private Input.Words awayFromComplainant(Input.Words request) {
@@ -210,33 +172,6 @@ record ReportPlaceRule(Situation situation, Message message) {
                 .filter(any -> fits && !atHome)
                 .map(place -> at(request, place))
                 .orElse(request);
-    }
-
-    /** 台阶旁的信报箱 is at the steps that the resident has just talked about. */
-    private Optional<Input.Words> referringBack(Input.Words request) {
-        PlaceHint hint = PlaceHint.in(request.text());
-        return situation.reported().stream()
-                .filter(ticket -> ticket.isOwn() && !ticket.urgent())
-                .filter(ticket -> ticket.isToldWithin(CommandPolicy.ONE_TALK) || ticket.surveyed() != null)
-                .filter(ticket -> (hint == PlaceHint.BESIDE && ticket.isToldWithin(CommandPolicy.ONE_TALK))
-                        || LANDMARK.matcher(request.text())
-                                .results()
-                                .map(thing -> thing.group(1))
-                                .anyMatch(thing -> !EVERYWHERE.contains(thing)
-                                        && ticket.words().contains(thing)))
-                .findFirst()
-                .filter(any -> hint != PlaceHint.ELSEWHERE && !namesPlace(request.text()))
-                .map(ticket -> message.reader().atPlaceOf(ticket, request));
-    }
-
-    /** The script would take the stored home with its room, although the words name a floor. */
-    private Input.Words onFloorOfHome(Input.Words request) {
-        HomeAddress home = message.reader().home();
-        if (home == null || !takesHome(request) || PlaceHint.in(request.text()) == PlaceHint.FLAT) {
-            return request;
-        }
-        String detail = message.reader().detailAt(home.place(), request.text());
-        return detail.endsWith("层") ? at(request, MessageReader.only(home.place(), detail)) : request;
     }
 
     private boolean takesHome(Input.Words request) {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.dialog.AnswerPatterns;
-import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.slot.PlaceSlot;
@@ -19,7 +18,6 @@ import org.bandeng.interpreter.QuestionReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.command.Command;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -41,10 +39,7 @@ public record SubjectRule(Situation situation, Message message, Readings reading
         if (subject instanceof Subject.OfFeature || !isAboutAnything()) {
             return decision;
         }
-        if (takesReportBack()) {
-            return new Decision.Confirm(
-                    List.of(), Confirmation.of(Confirmation.Kind.ABANDON, List.of(), message.text()));
-        }
+
         return Optional.of(subject)
                 .filter(Subject.OfTicket.class::isInstance)
                 .flatMap(about -> new SharpenedEnquiry(problems(), ((Subject.OfTicket) about).ticket()).of(decision))
@@ -56,17 +51,6 @@ public record SubjectRule(Situation situation, Message message, Readings reading
         return !(subject instanceof Subject.OfReport report)
                 || !(report.asked().vague()
                         || situation.askingScript().filter(Script::isFallback).isPresent());
-    }
-
-    /** Before any answer, a bare 打错了 can only mean the report itself. */
-    private boolean takesReportBack() {
-        return subject instanceof Subject.OfReport
-                && message.text().contains("错")
-                && CorrectionParser.parse(message.text())
-                        .filter(String::isEmpty)
-                        .isPresent()
-                && situation.dialog().stack().stream()
-                        .allMatch(frame -> frame.answered().isEmpty());
     }
 
     private List<Command> kept(List<Command> guessed) {

@@ -10,10 +10,8 @@ import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.command.Verb;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProtestRulesTest {
@@ -83,26 +81,6 @@ class ProtestRulesTest {
                 .report(turn.message().words()));
 
         assertThat(rules(turn).applyTo(report)).isEqualTo(report);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "lighting, 楼道灯坏了, 单元门打不开了，今晚就得有人来",
-        "water-power-gas-heating, 暖气不热, 水管漏水，今晚就得有人来",
-        "lighting, 楼道灯坏了, 墙皮掉了一大块，今天必须来人",
-        "noise, 楼上太吵, 楼梯扶手断了 今天必须来人"
-    })
-    void deadlineOfANewProblemRaisesNoOldTicket(String script, String first, String text) {
-        ForcedReadings turn = ForcedReadings.of(ticket(script, first, "'told':'1m'"), text);
-
-        assertThat(turn.readings())
-                .filteredOn(reading -> reading.labels().get(0).verb() != Verb.RECATEGORIZE)
-                .map(reading -> new Decision.Execute(reading.commands()))
-                .filteredOn(decision -> !decision.mayDecline())
-                .isNotEmpty()
-                .allSatisfy(decision -> assertThat(rules(turn).applyTo(decision).commands())
-                        .anyMatch(turn.situation()::startsReport)
-                        .noneMatch(FollowUpCommand.RaisePriority.class::isInstance));
     }
 
     @Test

@@ -28,8 +28,6 @@ class QuestionRulesTest {
             "'tickets':[{'ref':'1013','script':'policy-question','words':'咨询：证明在哪开','told':'2m'}]";
     private static final String IN_DISPUTE =
             "'tickets':[{'ref':'1013','script':'neighbour-dispute','words':'对门骂人','place':'3号楼2单元','told':'2m'}]";
-    private static final String REPAIRER =
-            "'staff':true,'tickets':[{'ref':'1013','script':'lighting','words':'过道灯不亮','told':'1h','relation':'assigned'}]";
 
     @ParameterizedTest
     @ValueSource(strings = {"来人要钱不", "修这个收费吗", "家里得留人吗", "物业费在哪里交", "你是真人还是机器", "你们几点下班", "换的灯保修多久？"})
@@ -91,15 +89,6 @@ class QuestionRulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"不管我物业费就不交了", "再没人来我就拒交物业费", "物业费我是不会交的"})
-    void aThreatIsNoEnquiry(String text) {
-        Stream.of("", REPORTED)
-                .forEach(situation -> assertAlways(situation, text, commands -> commands.stream()
-                        .noneMatch(command -> command instanceof GeneralCommand.Ask
-                                || command instanceof GeneralCommand.AnswerQuestions)));
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"物业费多少钱", "停车证怎么办", "物业的电话是多少"})
     void anEverydayQuestionIsNotAboutTheTicket(String text) {
         assertAlways(
@@ -115,12 +104,6 @@ class QuestionRulesTest {
         Stream.of("", IN_DISPUTE, REPORTED, ASKED_FOR_PLACE)
                 .forEach(situation -> assertAlways(situation, text, commands -> commands.stream()
                         .anyMatch(GeneralCommand.RequestPerson.class::isInstance)));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"1031 灯换好了", "1O13修好了", "编号10133接了", "楼道灯修好了 1031"})
-    void aMistypedTicketNumberStartsNoReport(String text) {
-        assertAlways(REPAIRER, text, commands -> commands.stream().noneMatch(DialogCommand.Start.class::isInstance));
     }
 
     @ParameterizedTest

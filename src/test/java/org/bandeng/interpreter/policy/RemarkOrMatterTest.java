@@ -78,17 +78,6 @@ class RemarkOrMatterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"楼道偷油婆太多了, true", "救命 楼道偷油婆太多了, true", "消防通道堆满了东西, false"})
-    void anExplanationSettlesADoubtfulCategory(String first, boolean corrects) {
-        String words = "蟑螂到处爬";
-        ForcedReadings forced = forced(words, ticket("t1", "security-fire", UNIT + first, "1m"));
-
-        assertThat(decide(forced, new Label(Verb.COMMENT, "", "t1", words)).commands())
-                .singleElement()
-                .isInstanceOf(corrects ? FollowUpCommand.Recategorize.class : FollowUpCommand.Comment.class);
-    }
-
-    @ParameterizedTest
     @CsvSource({"行 那就换, false", "同意, false", "还是让机器人来, true"})
     void anAnswerToStaffEndsNoHandover(String words, boolean ends) {
         assertThat(commands(ForcedReadings.of("'withStaff':true", words))

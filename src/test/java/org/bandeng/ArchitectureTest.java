@@ -4,9 +4,15 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,8 +21,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bandeng.conversation.handler.CommandHandlers;
+import org.bandeng.interpreter.QuestionForms;
 import org.junit.jupiter.api.Test;
 import org.springframework.modulith.core.ApplicationModules;
 import org.springframework.stereotype.Controller;
@@ -127,6 +136,76 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .haveNameMatching(".*\\.chinese\\.(TextPattern|WordList)")
                 .check(MAIN);
+    }
+
+    @Test
+    void theInterpretersPackagesFormNoCycle() {
+        assertNoCycle(JavaClass::getPackageName);
+    }
+
+    @Test
+    void theInterpretersFilesFormNoCycle() {
+        assertNoCycle(type -> type.getName().replaceFirst("\\$.*", ""));
+    }
+
+    private static void assertNoCycle(Function<JavaClass, String> slice) {
+        SlicesRuleDefinition.slices()
+                .assignedFrom(new SliceAssignment() {
+                    @Override
+                    public SliceIdentifier getIdentifierOf(JavaClass type) {
+                        return type.getPackageName().startsWith("org.bandeng.interpreter")
+                                ? SliceIdentifier.of(slice.apply(type))
+                                : SliceIdentifier.ignore();
+                    }
+
+                    @Override
+                    public String getDescription() {
+                        return "the parts of the interpreter";
+                    }
+                })
+                .should()
+                .beFreeOfCycles()
+                .check(MAIN);
+    }
+
+    /** A rule may hand words on and compare codes. What the words say, it learns from a {@code Clause}. */
+    @Test
+    void rulesReadNoText() {
+        noClasses()
+                .that()
+                .resideInAPackage("org.bandeng.interpreter.policy")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("java.util.regex", "java.text", "org.bandeng.chinese")
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching(
+                        ".*\\.(Character|AnswerPatterns|CorrectionParser|YesNo|RatingParser|NeighbourComplaint|Clauses)")
+                .orShould()
+                .accessTargetWhere(DescribedPredicate.describe("a text is read", ArchitectureTest::readsText))
+                .check(MAIN);
+    }
+
+    private static boolean readsText(JavaAccess<?> access) {
+        JavaClass owner = access.getTargetOwner();
+        if (owner.isEquivalentTo(String.class)) {
+            return !Set.of("equals", "hashCode", "isEmpty", "valueOf").contains(access.getName());
+        }
+        boolean reader =
+                owner.getPackageName().startsWith("org.bandeng.nlu") || owner.isEquivalentTo(QuestionForms.class);
+        return reader
+                && access.getTarget() instanceof AccessTarget.CodeUnitAccessTarget target
+                && target.getRawParameterTypes().stream().anyMatch(type -> type.isEquivalentTo(String.class));
+    }
+
+    @Test
+    void rulesHoldNoChineseWords() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/main/java/org/bandeng/interpreter/policy"))) {
+            assertThat(files).isNotEmpty().allSatisfy(file -> assertThat(
+                            Files.readString(file).replaceAll("(?s)/\\*.*?\\*/|//[^\\n]*", ""))
+                    .as(file.toString())
+                    .doesNotContainPattern("\\p{IsHan}"));
+        }
     }
 
     @Test

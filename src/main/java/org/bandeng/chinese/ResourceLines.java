@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Objects;
 
 /** Reads tables from the class path. */
-final class ResourceLines {
+public final class ResourceLines {
 
     private ResourceLines() {}
 
     /** Returns the lines of a resource, without blank lines and comments. */
-    static List<String> of(String path) {
+    public static List<String> of(String path) {
         try (InputStream in = Objects.requireNonNull(ResourceLines.class.getResourceAsStream(path), path)) {
             return new String(in.readAllBytes(), UTF_8)
                     .lines()

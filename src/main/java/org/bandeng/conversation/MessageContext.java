@@ -21,7 +21,7 @@ import org.bandeng.dialog.Variables;
 import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
-import org.bandeng.interpreter.QuestionReader;
+import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.question.QuestionSubject;
 import org.bandeng.publishing.DialogRelease;
@@ -78,7 +78,7 @@ public record MessageContext(
 
     /** Reads a text of this resident. */
     public Message read(String text, String tap) {
-        return reader.read(text, tap, release.scripts(), dialogState());
+        return Message.read(reader, text, tap, release.scripts(), dialogState());
     }
 
     public ConversationState dialogState() {
@@ -136,7 +136,7 @@ public record MessageContext(
     }
 
     public boolean isQuestion(String words) {
-        return QuestionReader.hasFormOfQuestion(reader.mask(words));
+        return QuestionForms.isQuestion(reader.mask(words));
     }
 
     /** Returns whether a text has all that a question is about. It can be seen to give a time, but not an amount. */

@@ -14,10 +14,10 @@ import org.bandeng.conversation.reply.RepeatedQuestions;
 import org.bandeng.conversation.reply.VideoWording;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
-import org.bandeng.interpreter.ExactTicketCommands;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.reading.ExactTicketCommands;
+import org.bandeng.interpreter.reading.Interpretation;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

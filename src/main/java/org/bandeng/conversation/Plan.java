@@ -1,17 +1,18 @@
 package org.bandeng.conversation;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import lombok.With;
 import org.bandeng.dialog.EngineResult;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
-import org.bandeng.interpreter.policy.SubjectRule;
+import org.bandeng.interpreter.policy.Rule;
+import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.knowledge.FoundAnswer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param readings the interpretations, the best first
  * @param decisions tried in order until a handler takes one
+ * @param rules for each decision, the rules that have changed it
  * @param answers what the office's documents say, by question
  * @param mayBeOtherMatter whether the words might be a matter of their own, should they stay with their subject
  */
@@ -27,7 +29,8 @@ public record Plan(
         Situation situation,
         String text,
         List<Interpretation> readings,
-        @With List<Decision> decisions,
+        List<Decision> decisions,
+        List<List<Rule>> rules,
         @With Map<String, FoundAnswer> answers,
         @Nullable Subject subject,
         boolean mayBeOtherMatter) {
@@ -40,13 +43,23 @@ public record Plan(
     }
 
     public Plan(Situation situation, String text, List<Interpretation> readings, List<Decision> decisions) {
-        this(situation, text, readings, decisions, Map.of(), null, false);
+        this(
+                situation,
+                text,
+                readings,
+                decisions,
+                Collections.nCopies(decisions.size(), List.of()),
+                Map.of(),
+                null,
+                false);
     }
 
     /** Lets the policy decide, and puts the masked names back. */
     public static Plan of(Situation situation, Message message, List<Interpretation> readings) {
         CommandPolicy policy = new CommandPolicy(situation, message, readings);
-        List<Decision> decisions = policy.decideInOrder();
+        List<CommandPolicy.Result> results = policy.decideInOrder();
+        List<Decision> decisions =
+                results.stream().map(CommandPolicy.Result::decision).toList();
         return new Plan(
                 situation.withWordsChanged(message::unmasked),
                 message.written(),
@@ -55,19 +68,20 @@ public record Plan(
                                 each.commands(), each.probability(), message.unmasked(each.labels())))
                         .toList(),
                 message.unmasked(decisions),
+                results.stream().map(CommandPolicy.Result::rules).toList(),
                 Map.of(),
                 Subject.of(message, situation).orElse(null),
-                decisions.stream().filter(SubjectRule::keepsWords).anyMatch(policy::mayBeOtherMatter));
+                decisions.stream().filter(CommandPolicy::keepsWords).anyMatch(policy::mayBeOtherMatter));
     }
 
     /** Returns whether the reply to a decision offers to register the words as another matter. */
     public boolean offersOtherMatter(Decision decision) {
-        return mayBeOtherMatter && SubjectRule.keepsWords(decision);
+        return mayBeOtherMatter && CommandPolicy.keepsWords(decision);
     }
 
     /** Returns whether a reading surely applies, so that no model is needed. */
     public static boolean isSettledBy(List<Interpretation> exact) {
-        return exact.stream().anyMatch(reading -> !new Decision.Execute(reading.commands()).mayDecline());
+        return exact.stream().anyMatch(reading -> !reading.mayDecline());
     }
 
     /** Returns the model's best readings as notes for the dialog history and the simulator. */

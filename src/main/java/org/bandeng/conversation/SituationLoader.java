@@ -8,9 +8,9 @@ import java.util.Objects;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.command.FeatureQuestions;
 import org.bandeng.conversation.history.Transcript;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.command.Confirmation;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 

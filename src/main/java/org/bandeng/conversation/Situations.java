@@ -15,11 +15,11 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Step;
 import org.bandeng.dialog.slot.SlotType;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.nlu.danger.Triage;
 import org.bandeng.notification.ChatQuestion;
 import org.jspecify.annotations.Nullable;
@@ -70,19 +70,19 @@ public record Situations(MessageContext context, Instant now) {
                 latest(messages));
     }
 
-    private Subject.@Nullable Latest latest(List<OpenQuestion.OfFeature> messages) {
-        Optional<Subject.Latest> own =
+    private Situation.@Nullable Latest latest(List<OpenQuestion.OfFeature> messages) {
+        Optional<Situation.Latest> own =
                 Optional.ofNullable(context.before().subject()).map(subject -> subject.latest(now));
         return messages.stream()
                 .filter(asked -> asked.recency() == OpenQuestion.Recency.ADJACENT)
                 .findFirst()
-                .map(asked -> new Subject.Latest(
+                .map(asked -> new Situation.Latest(
                         "",
                         asked.question(),
                         true,
                         asked.age(),
                         own.filter(last -> last.age().compareTo(Subject.GAP) <= 0)
-                                .map(Subject.Latest::otherMatter)
+                                .map(Situation.Latest::otherMatter)
                                 .orElse("")))
                 .or(() -> own)
                 .orElse(null);

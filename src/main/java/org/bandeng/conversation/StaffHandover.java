@@ -17,7 +17,7 @@ import org.bandeng.conversation.handler.CommandHandlers;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.ReplyPart;
-import org.bandeng.interpreter.QuestionReader;
+import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.springframework.stereotype.Component;
@@ -116,7 +116,7 @@ public class StaffHandover implements CommandHandlers {
         }
         boolean due = !held.plus(LONG_WAIT).isAfter(now)
                 || context.before().isInEmergency(now)
-                || QuestionReader.hasFormOfQuestion(context.understood().text());
+                || QuestionForms.isQuestion(context.understood().text());
         return transcript
                 .staffWroteSince(context.sender(), held)
                 .flatMap(wrote -> wrote

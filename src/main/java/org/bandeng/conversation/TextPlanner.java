@@ -5,14 +5,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bandeng.conversation.answer.AnswerLookup;
 import org.bandeng.conversation.command.FeatureCommands;
-import org.bandeng.interpreter.ExactCommands;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.VisitBesideStaff;
 import org.bandeng.interpreter.command.Command;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
+import org.bandeng.interpreter.reading.ExactCommands;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
+import org.bandeng.interpreter.reading.VisitBesideStaff;
 import reactor.core.publisher.Mono;
 
 /** Loads the situation, interprets a text once and lets the policy decide, for real messages and for stories. It changes nothing. */
@@ -83,8 +83,7 @@ public record TextPlanner(
         List<Interpretation> exact = new ExactCommands(situation, message).read(ofFeatures);
         Mono<List<Interpretation>> guessed = Plan.isSettledBy(exact)
                 ? Mono.just(List.of())
-                : LearnedInterpreter.shipped()
-                        .interpret(situation, message)
+                : Mono.fromSupplier(() -> LearnedInterpreter.shipped().read(situation, message))
                         .flatMap(own -> review.of(own, situation, message, context, mayAskOutside && exact.isEmpty()));
         return guessed.map(guesses -> Plan.of(
                 situation,

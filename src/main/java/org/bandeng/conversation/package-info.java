@@ -15,6 +15,8 @@
             "interpreter :: learned",
             "interpreter :: llm",
             "interpreter :: policy",
+            "interpreter :: clause",
+            "interpreter :: reading",
             "knowledge",
             "nlu",
             "nlu :: danger",

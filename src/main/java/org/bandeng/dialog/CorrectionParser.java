@@ -1,5 +1,6 @@
 package org.bandeng.dialog;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,13 +28,22 @@ public final class CorrectionParser {
 
     /** Matches the negated part of a correction, such as 不是3号楼. */
     private static final TextPattern DENIED =
-            TextPattern.compile("(?:(?<!是)不是|不叫|并非|不在|没在)[^，,。！!\\s]{1,12}?(?=而?是|在|[，,。！!\\s]|$)");
+            TextPattern.compile("(?:(?<!是)不是|不叫|并非|不在|没在)([^，,。！!\\s]{1,12}?)(?=而?是|在|[，,。！!\\s]|$)");
 
     private CorrectionParser() {}
 
+    /** Returns what the words deny: 3号楼 in 不是3号楼 是5号楼. */
+    public static List<String> denied(String words) {
+        return DENIED.matcher(words).results().map(found -> found.group(1)).toList();
+    }
+
+    public static String withoutDenials(String words) {
+        return DENIED.replaceAll(words, "").strip();
+    }
+
     /** Removes the negated part of a correction: 不是3号楼 是5号楼 becomes 是5号楼. */
     public static String withoutNegatedPart(String words) {
-        String rest = DENIED.replaceAll(words, "").strip();
+        String rest = withoutDenials(words);
         Matcher ours = OURS.matcher(rest);
         if (ours.matches()) {
             return ours.group(1).strip();

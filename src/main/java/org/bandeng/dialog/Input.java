@@ -33,6 +33,31 @@ public sealed interface Input {
         public Words withAnalysis(MessageAnalysis other) {
             return new Words(text, tapped, other);
         }
+
+        public PlaceMatch place() {
+            return analysis.place();
+        }
+
+        public String script() {
+            return analysis.script();
+        }
+
+        public boolean today() {
+            return analysis.today();
+        }
+
+        /** Returns the words as if they had named this place. */
+        public Words at(PlaceMatch place) {
+            return withAnalysis(analysis.withPlace(place));
+        }
+
+        public Words forScript(String script) {
+            return withAnalysis(analysis.withScript(script));
+        }
+
+        public Words forToday(boolean today) {
+            return withAnalysis(analysis.withToday(today));
+        }
     }
 
     /** A message whose meaning an interpreter has decided. */

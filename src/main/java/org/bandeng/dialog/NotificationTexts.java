@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.TextPattern;
@@ -47,15 +48,27 @@ public final class NotificationTexts {
 
     private static final String WORDS = "-words";
 
+    /** The lists of words about outages have other names. */
+    private static final Pattern LIST = Pattern.compile("outage-(?:.*-names|.*-things|fillers|buildings)");
+
     private final Map<String, Template> wording;
 
     // The notices that are lists of words, because every message is searched for them.
     private final Map<String, WordList> wordLists = new HashMap<>();
     private final Map<String, List<String>> normalizedLists = new HashMap<>();
+    private final Map<String, List<String>> outageLists = new HashMap<>();
 
     public NotificationTexts(Map<String, Template> wording) {
         this.wording = Map.copyOf(wording);
         for (String name : wording.keySet()) {
+            if (LIST.matcher(name).matches()) {
+                outageLists.put(
+                        name,
+                        Stream.of(render(name, Map.of()).split("/", -1))
+                                .map(String::strip)
+                                .filter(word -> !word.isEmpty())
+                                .toList());
+            }
             if (name.endsWith(WORDS)) {
                 String list = name.substring(0, name.length() - WORDS.length());
                 String[] words = render(name, Map.of()).split("/");
@@ -121,6 +134,11 @@ public final class NotificationTexts {
     /** Returns the words of the notice {@code LIST-words}. */
     public WordList words(String list) {
         return required(wordLists.get(list), list);
+    }
+
+    /** Returns the words of one of the lists about outages. */
+    public List<String> outageWords(String name) {
+        return Objects.requireNonNull(outageLists.get(name), name);
     }
 
     private List<String> normalized(String list) {

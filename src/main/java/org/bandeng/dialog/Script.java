@@ -145,6 +145,30 @@ public record Script(Head head, List<Step> steps, List<Line> lines, Map<String, 
         return opensTicket() && steps.stream().noneMatch(step -> step instanceof Step.OpenTicket open && open.urgent());
     }
 
+    /** Whether it is for something to repair or clear away, unlike fees and praise, which people mention in passing. */
+    public boolean isConcrete() {
+        return opensTicket() && asksForPlace() && !head.inPassing();
+    }
+
+    /** Whether the words hold one of its keywords, however short. */
+    public boolean hasKeywordIn(String words) {
+        for (String about : head.about()) {
+            if (words.contains(about)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether it takes the stored home as the place of a report that names none. */
+    public boolean takesHome() {
+        return questions().anyMatch(question -> question.kind() instanceof PlaceSlot slot && slot.home());
+    }
+
+    public boolean isForEvent(String event) {
+        return head.events().contains(event);
+    }
+
     /** Whether the script looks up answers in the FAQ. */
     public boolean answersQuestions() {
         return hasStep(step -> step instanceof Step.Perform perform && perform.action() == Step.Action.FIND_ANSWER);

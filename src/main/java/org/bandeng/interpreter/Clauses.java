@@ -1,16 +1,14 @@
 package org.bandeng.interpreter;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.StringTokenizer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.chinese.ResourceLines;
 import org.bandeng.chinese.WordList;
-import org.springframework.core.io.ClassPathResource;
 
 /** Finds where one command of a message may end and the next begin. */
 public final class Clauses {
@@ -25,14 +23,18 @@ public final class Clauses {
     private static final String STOPS = "。！!？?；;\n";
 
     /** The words that announce another subject. They only allow a cut; the model decides. */
-    private static final WordList CONNECTIVES = new WordList(read("understanding/connectives.txt"));
+    public static final WordList CONNECTIVES = new WordList(ResourceLines.of("/understanding/connectives.txt"));
+
+    /** A question ends with its mark, and a list does not end it. */
+    private static final Pattern QUESTION_END = Pattern.compile("[，,。！!；;：\\s]+|(?<=[?？吗])(?![?？])");
 
     private Clauses() {}
 
     /** Returns the offsets of the cuts in ascending order, with 0 and the text's length. */
     public static List<Integer> cuts(String text) {
+        int least = text.length() > LONGEST_CHAT ? 2 : 0;
         Stream<Integer> inner = IntStream.range(1, text.length())
-                .filter(at -> strength(text, at) > (text.length() > LONGEST_CHAT ? 2 : 0))
+                .filter(at -> strength(text, at) > least)
                 .boxed()
                 .sorted(Comparator.comparingInt(at -> -strength(text, at)))
                 .limit(MAX_CUTS);
@@ -45,6 +47,11 @@ public final class Clauses {
                 .map(String::valueOf)
                 .toList();
         return clauses.isEmpty() ? List.of(text) : clauses;
+    }
+
+    /** Returns the clauses that may be questions, each with its question mark. */
+    public static Stream<String> withMarks(String text) {
+        return QUESTION_END.splitAsStream(text).filter(clause -> !clause.isEmpty());
     }
 
     public static boolean beginsWithConnective(String text) {
@@ -76,16 +83,5 @@ public final class Clauses {
 
     public static boolean isPunctuation(char sign) {
         return PAUSES.indexOf(sign) >= 0 || STOPS.indexOf(sign) >= 0;
-    }
-
-    private static List<String> read(String resource) {
-        try {
-            return new ClassPathResource(resource)
-                    .getContentAsString(StandardCharsets.UTF_8)
-                    .lines()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException("The packaged " + resource + " cannot be read", e);
-        }
     }
 }

@@ -3,7 +3,6 @@ package org.bandeng.interpreter;
 import java.time.Duration;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Script;
-import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.nlu.PlainText;
 import org.bandeng.nlu.Understanding;
 import org.bandeng.nlu.danger.Hazard;
@@ -39,7 +38,7 @@ final class Fragments {
     private static boolean isFaultOf(String subject, String text, Situation situation, Understanding understanding) {
         return AnswerPatterns.describesProblem(text)
                 && understanding.detectEmergency(text, 0).equals(Hazard.ILLNESS.kind())
-                && understanding.emergencyProbability(text) < CommandPolicy.CLEAR_ALARM
+                && understanding.emergencyProbability(text) < Thresholds.CLEAR_ALARM
                 && understanding.categories(subject + text).stream()
                         .limit(1)
                         .flatMap(guess -> situation.scripts().named(guess.category()).stream())

@@ -31,6 +31,18 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
 
     private static final Pattern LEVEL = Pattern.compile("(?<![0-9、至])(负?[0-9]{1,2})层|([0-9]{1,2})[0-9]{2}[A-Z]?室?$");
 
+    public static KnownPlace of(MessageReader reader, KnownTicket ticket) {
+        return new KnownPlace(reader, reader.placeWithId(ticket.placeId()), ticket.place());
+    }
+
+    /** Returns the name of another place without the compound that both are in, which nobody says. */
+    public String nameOf(PlaceMatch other) {
+        String compound =
+                place == null ? "" : reader.directory().compoundOf(place).fullName();
+        String full = other.one().name();
+        return full.startsWith(compound) ? full.substring(compound.length()) : full;
+    }
+
     /** Returns the place that the words put in the stead of this one. */
     public PlaceMatch correctedBy(String words) {
         PlaceMatch match = with(CorrectionParser.withoutNegatedPart(words));

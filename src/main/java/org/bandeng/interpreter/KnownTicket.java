@@ -2,6 +2,7 @@ package org.bandeng.interpreter;
 
 import java.time.Duration;
 import java.time.LocalDateTime;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import lombok.With;
@@ -51,6 +52,21 @@ public record KnownTicket(
         @With boolean staffOnly,
         @With boolean today,
         @With LastWord lastWord) {
+
+    /** Tickets that the sender heard of within this time of each other came from one message. */
+    public static final Duration ONE_TURN = Duration.ofSeconds(5);
+
+    /** For this long after a message, words without a subject go on with it. */
+    public static final Duration ONE_TALK = Duration.ofMinutes(30);
+
+    /** Tickets that the sender has heard of within this time belong to one conversation. */
+    public static final Duration ONE_CONVERSATION = Duration.ofHours(3);
+
+    /** For this long, words that name no ticket may answer the last message about it. */
+    public static final Duration REPLY_WINDOW = Duration.ofDays(2);
+
+    public static final Comparator<KnownTicket> OLDEST_FIRST =
+            Comparator.comparing((KnownTicket ticket) -> ticket.number.length()).thenComparing(KnownTicket::number);
 
     private static final int SHOWN_WORDS = 17;
 
@@ -136,6 +152,29 @@ public record KnownTicket(
         return place.startsWith(name) || name.startsWith(place);
     }
 
+    /** Returns whether its place is this one or a finer one. */
+    public boolean isWithin(String name) {
+        return place.startsWith(name);
+    }
+
+    /** Returns whether a match names only places that have nothing to do with its own. */
+    public boolean isApartFrom(PlaceMatch match) {
+        return !match.places().isEmpty() && match.places().stream().noneMatch(each -> isAt(each.name()));
+    }
+
+    /** Returns whether its place ends with the number of a flat or a bay. */
+    public boolean isInFlat() {
+        return place.matches(".*[0-9]{3}\\D?");
+    }
+
+    public boolean isInTalk() {
+        return isToldWithin(ONE_TALK);
+    }
+
+    public boolean cameWith(KnownTicket other) {
+        return told.minus(other.told).abs().compareTo(ONE_TURN) <= 0;
+    }
+
     public boolean isToldWithin(Duration time) {
         return told.compareTo(time) <= 0;
     }
@@ -155,10 +194,8 @@ public record KnownTicket(
 
     /** Returns the words as if they had named this ticket's place. */
     public Input.Words locate(Input.Words words) {
-        if (placeId == null) {
-            return words;
-        }
-        PlaceMatch here = new PlaceMatch(List.of(new Candidate(String.valueOf(placeId.value()), place)), true, true);
-        return words.withAnalysis(words.analysis().withPlace(here));
+        return placeId == null
+                ? words
+                : words.at(new PlaceMatch(List.of(new Candidate(String.valueOf(placeId.value()), place)), true, true));
     }
 }

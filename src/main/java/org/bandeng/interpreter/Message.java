@@ -3,21 +3,27 @@ package org.bandeng.interpreter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.bandeng.chinese.Markup;
 import org.bandeng.chinese.MessageText;
 import org.bandeng.community.Place;
+import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
-import org.bandeng.interpreter.learned.TurnSituation;
+import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.dialog.Scripts;
 import org.bandeng.nlu.NameMask;
 import org.bandeng.nlu.TextAnalyses;
+import org.bandeng.nlu.Understanding;
+import org.bandeng.nlu.danger.AdviceTopics;
+import org.bandeng.nlu.danger.AlarmDenial;
+import org.bandeng.nlu.danger.DangerSigns;
+import org.bandeng.nlu.danger.Triage;
 import org.bandeng.nlu.place.ListMarks;
 import org.jspecify.annotations.Nullable;
 
 /** A resident's text with its analysis, which is computed once and only if it is needed. The directory's names are masked in it. */
 public final class Message {
-
-    private static final double LEAST_PROBABILITY = 0.01;
 
     private final MessageReader reader;
     private final String text;
@@ -26,13 +32,10 @@ public final class Message {
     private final boolean placeholder;
     private final @Nullable Place context;
     private final Map<String, Input.Words> parts = new HashMap<>();
-    private final Map<Alone, List<LearnedInterpreter.Reading>> readAlone = new HashMap<>();
 
     private String sentence;
 
-    private record Alone(String words, TurnSituation imagined) {}
-
-    Message(MessageReader reader, String written, String tap, @Nullable Place context) {
+    private Message(MessageReader reader, String written, String tap, @Nullable Place context) {
         this.reader = reader;
         // Normalizing comes first, because it can make a tag of other text.
         this.text = reader.mask(Markup.strip(MessageText.normalize(written)).strip());
@@ -43,6 +46,13 @@ public final class Message {
         this.context = context;
     }
 
+    /** Reads a message. A place that the open dialog already knows is the context for a partial one such as 2单元. */
+    public static Message read(
+            MessageReader reader, String written, String tap, Scripts scripts, ConversationState dialog) {
+        return new Message(
+                reader.forOneTurn(), written, tap, reader.placeWithId(DialogEngine.contextPlaceId(scripts, dialog)));
+    }
+
     /** Lets the danger detector read the text together with the fragment before it, if there is one. */
     public Message continuing(Situation situation) {
         sentence = tap.isEmpty() ? Fragments.joined(situation, text, reader.understanding()) : text;
@@ -50,7 +60,7 @@ public final class Message {
     }
 
     /** Returns the text that the danger detector has read. */
-    String sentence() {
+    public String sentence() {
         return sentence;
     }
 
@@ -76,7 +86,7 @@ public final class Message {
     }
 
     /** Returns whether it is only a friendly emoticon or the like, which needs no more than a nod. */
-    boolean isGesture() {
+    public boolean isGesture() {
         return !placeholder
                 && written()
                         .codePoints()
@@ -87,23 +97,27 @@ public final class Message {
         return reader;
     }
 
+    public Understanding understanding() {
+        return reader.understanding();
+    }
+
     /** Returns what the turn has found out about this text and others. */
     public TextAnalyses analyses() {
         return reader.understanding().analyses();
     }
 
-    /** Returns how the model would read words if they were a whole message in another situation. */
-    public List<LearnedInterpreter.Reading> readAlone(String words, TurnSituation imagined, Situation real) {
-        return readAlone.computeIfAbsent(new Alone(words, imagined), key -> {
-            Situation situation = imagined.toSituation(real.scripts(), real.texts(), reader);
-            Message alone = reader.read(words, "", real.scripts(), situation.dialog());
-            return LearnedInterpreter.shipped().labels(situation, alone, LEAST_PROBABILITY);
-        });
-    }
-
     /** Returns the whole text with its place and time. */
     public Input.Words words() {
         return words(text);
+    }
+
+    public PlaceMatch place() {
+        return words().place();
+    }
+
+    /** Reads the place that replaces a ticket's. What the words leave out stays: the building, the unit, the floor or the flat. */
+    public PlaceMatch correctedPlace(String words, KnownTicket ticket) {
+        return KnownPlace.of(reader, ticket).correctedBy(words);
     }
 
     /** Returns a part of the text with its place and time. */
@@ -128,5 +142,34 @@ public final class Message {
 
     public double alarmProbability() {
         return reader.understanding().emergencyProbability(sentence);
+    }
+
+    public Optional<DangerSigns.Sign> dangerSign() {
+        return analyses().dangerSign(text);
+    }
+
+    /** Returns what is known of an emergency once this message is added. */
+    public Triage after(Triage known) {
+        return known.after(text, analyses());
+    }
+
+    /** Returns what the sender needs advice on in this emergency; empty if the general advice is enough. */
+    public String need(Triage triage) {
+        return AdviceTopics.of(triage.hazard().kind(), text);
+    }
+
+    public boolean deniesAlarm() {
+        return AlarmDenial.isIn(text, analyses());
+    }
+
+    /** Returns the one ticket whose number it names. A room can have the same number. */
+    public Optional<KnownTicket> namedTicket(Situation situation) {
+        List<KnownTicket> named = situation.reported().stream()
+                .filter(ticket -> text.contains(ticket.number())
+                        && List.of(text.split("[^0-9]+")).contains(ticket.number()))
+                .filter(ticket -> place().places().stream()
+                        .noneMatch(place -> place.name().contains(ticket.number())))
+                .toList();
+        return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
     }
 }

@@ -10,13 +10,10 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Position;
 import org.bandeng.dialog.Candidate;
-import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.CorrectionParser;
-import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.bandeng.dialog.PlaceMatch;
-import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.TimeMatch;
 import org.bandeng.nlu.Understanding;
 import org.bandeng.nlu.place.PlaceReading;
@@ -48,11 +45,6 @@ public record MessageReader(
     /** Returns a reader whose messages share their analyses. It is meant for one turn. */
     public MessageReader forOneTurn() {
         return new MessageReader(understanding.forOneTurn(), directory, home, now);
-    }
-
-    /** Reads a message. A place that the open dialog already knows is the context for a partial one such as 2单元. */
-    public Message read(String written, String tap, Scripts scripts, ConversationState dialog) {
-        return new Message(forOneTurn(), written, tap, placeWithId(DialogEngine.contextPlaceId(scripts, dialog)));
     }
 
     /** Hides the directory's names, which carry no meaning. Only a reader {@link #forOneTurn} can read their places afterwards. */
@@ -101,15 +93,6 @@ public record MessageReader(
         return places.isEmpty() ? named : new PlaceMatch(places, places.size() == 1, true, true);
     }
 
-    /** Reads the place that replaces a ticket's. What the words leave out stays: the building, the unit, the floor or the flat. */
-    public PlaceMatch correctedPlace(String text, KnownTicket ticket) {
-        return placeOf(ticket).correctedBy(text);
-    }
-
-    public KnownPlace placeOf(KnownTicket ticket) {
-        return new KnownPlace(this, placeWithId(ticket.placeId()), ticket.place());
-    }
-
     /** Returns the floor, room or bay that the words name at a place; empty if they name none. */
     public String detailAt(Place place, String text) {
         String words = OF_SPEAKER.matcher(text).replaceAll("");
@@ -125,9 +108,7 @@ public record MessageReader(
     public Input.Words atPlaceOf(KnownTicket ticket, Input.Words words) {
         Place before = placeWithId(ticket.placeId());
         String detail = before == null ? "" : detailAt(before, words.text());
-        return before == null || detail.isEmpty()
-                ? ticket.locate(words)
-                : words.withAnalysis(words.analysis().withPlace(only(before, detail)));
+        return before == null || detail.isEmpty() ? ticket.locate(words) : words.at(only(before, detail));
     }
 
     /** Reads a place next to an earlier one: after 6号楼3单元, 4单元 is in the same building. */
@@ -137,7 +118,7 @@ public record MessageReader(
     }
 
     /** Returns whether a match is a building or unit that neither contains the place nor lies in it. */
-    boolean isOtherBuilding(PlaceMatch match, @Nullable PlaceId id) {
+    public boolean isOtherBuilding(PlaceMatch match, @Nullable PlaceId id) {
         Place first = placeWithId(id);
         Place second = match.isOne() ? placeWithId(match.one().value()) : null;
         return first != null
@@ -166,7 +147,7 @@ public record MessageReader(
         return id.isEmpty() ? null : placeWithId(new PlaceId(Long.parseLong(id)));
     }
 
-    private @Nullable Place placeWithId(@Nullable PlaceId id) {
+    public @Nullable Place placeWithId(@Nullable PlaceId id) {
         return id == null ? null : directory.place(id).orElse(null);
     }
 

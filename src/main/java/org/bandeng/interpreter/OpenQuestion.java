@@ -3,9 +3,10 @@ package org.bandeng.interpreter;
 import java.time.Duration;
 import lombok.With;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.SlotType;
-import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.dialog.slot.TextSlot;
 import org.bandeng.notification.ChatQuestion;
 
 /** A question that waits for the sender's answer. */
@@ -53,6 +54,14 @@ public sealed interface OpenQuestion {
         @Override
         public String type() {
             return slot.equals(SlotType.joins()) ? "join" : slot.name();
+        }
+
+        public boolean isForPlace() {
+            return slot instanceof PlaceSlot;
+        }
+
+        public boolean isForText() {
+            return slot instanceof TextSlot;
         }
 
         /** Returns whether the words are a value of the slot, as opposed to any text that it would store as it is. */

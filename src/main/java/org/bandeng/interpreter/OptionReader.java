@@ -34,13 +34,13 @@ public record OptionReader(ChatQuestion question, Recency recency) {
      * @param value the values of the options, with commas between them and a minus before a rejected one; empty if the text is meant as an answer but the option is unclear
      */
     public record Match(String value, String comment) {
-        static final Match UNCLEAR = new Match("", "");
+        public static final Match UNCLEAR = new Match("", "");
     }
 
     private static final int LONGEST_ANSWER = 60;
     private static final String NUMERALS = "一二三四五六七八九";
     private static final Pattern PAUSE = Pattern.compile("[,，。.!！;；:：~\\s]+|(?<=同意|赞成|支持|反对)(?=因为|但是|不过)");
-    private static final Pattern ASKS = Pattern.compile("[?？吗]|什么|怎么|多少|为啥|哪|几点|(.)不\\1");
+
     private static final Pattern NUMBER = Pattern.compile("(?:方案|选项|第){0,2}([1-9一二三四五六七八九])[个项号条种]?(?:方案|选项)?");
     private static final Pattern ADDRESS_GOES_ON = Pattern.compile("[0-9号栋幢楼层室点]|单元");
     private static final Pattern STANCE = Pattern.compile("同意|赞成|赞同|支持|反对");
@@ -74,13 +74,8 @@ public record OptionReader(ChatQuestion question, Recency recency) {
                                 .anyMatch(pair -> !pair.contains(" ") && asked.contains(pair)));
     }
 
-    /** Returns whether a text asks something, and so answers nothing. */
-    public static boolean isQuestion(String text) {
-        return has(ASKS, text);
-    }
-
     /** Whether 同意 or 反对 is among the options. */
-    boolean takesStance() {
+    public boolean takesStance() {
         return question.options().stream().anyMatch(option -> has(STANCE, option.caption()));
     }
 
@@ -106,7 +101,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
                     .mapToObj(score -> new Match(String.valueOf(score), RatingParser.remark(text)))
                     .findFirst();
         }
-        if (recency == Recency.ADJACENT && !question.context().isEmpty() && !has(ASKS, text)) {
+        if (recency == Recency.ADJACENT && !question.context().isEmpty() && !QuestionForms.isQuestion(text)) {
             if (question.followUp() && text.matches(".{0,4}(?:取消|撤回)[吧了]?(?:[,，].*)?")) {
                 return Optional.of(new Match("0", ""));
             }
@@ -158,7 +153,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
     private boolean isAttempt(String words) {
         return !question.followUp()
                 && recency != Recency.EARLIER
-                && !has(ASKS, words)
+                && !QuestionForms.isQuestion(words)
                 && !AnswerPatterns.describesProblem(words)
                 && (NUMBER.matcher(words).matches()
                         || (has(STANCE, words) && words.length() <= 4)
@@ -169,7 +164,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
         String words = normalize(text);
         if (words.isEmpty()
                 || words.length() > LONGEST_ANSWER
-                || has(ASKS, text)
+                || QuestionForms.isQuestion(text)
                 || (YesNo.fitsAnyQuestion(words) && recency != Recency.ADJACENT)) {
             return Optional.empty();
         }

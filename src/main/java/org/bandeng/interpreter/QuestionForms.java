@@ -37,6 +37,22 @@ public enum QuestionForms {
 
     private final String key = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
+    /** Returns whether a clause of the text has the form of a question. */
+    public static boolean isQuestion(String text) {
+        return Clauses.withMarks(text).anyMatch(QuestionForms::isMarked);
+    }
+
+    /** Returns whether a text threatens or reproaches, and asks nothing besides. */
+    public static boolean isProtest(String text) {
+        return (THREAT.occurIn(text) || RHETORICAL.occurIn(text))
+                && Clauses.withMarks(text).noneMatch(clause -> isMarked(clause) && !RHETORICAL.occurIn(clause))
+                && !text.contains("问");
+    }
+
+    private static boolean isMarked(String clause) {
+        return MARKS.occurIn(clause) && MARKS.occurIn(NOT_MARKS.removeFrom(clause));
+    }
+
     public boolean occurIn(String text) {
         for (TextPattern pattern : patterns()) {
             if (pattern.occursIn(text)) {

@@ -48,7 +48,7 @@ public record ScriptChoice(Scripts scripts, Understanding understanding) {
     }
 
     /** Returns the most probable script that opens no ticket. */
-    Optional<Script> smallTalk(String words) {
+    public Optional<Script> smallTalk(String words) {
         return understanding.categories(words).stream()
                 .filter(guess -> guess.probability() >= POSSIBLE)
                 .flatMap(guess -> scripts.named(guess.category()).stream())
@@ -57,7 +57,7 @@ public record ScriptChoice(Scripts scripts, Understanding understanding) {
                 .or(() -> words.length() > SHORTEST_CHAT ? scripts.named("chatter") : Optional.empty());
     }
 
-    Optional<Script> faq() {
+    public Optional<Script> faq() {
         return scripts.all().stream().filter(Script::answersQuestions).findFirst();
     }
 
@@ -65,7 +65,7 @@ public record ScriptChoice(Scripts scripts, Understanding understanding) {
      * Finds an office's own script by its keyword or its examples. It has too few examples to win against the shipped ones, and
      * no labelled turn knows it. A report of something broken goes only to a script that asks for a place.
      */
-    Optional<Script> written(String words) {
+    public Optional<Script> written(String words) {
         return scripts.all().stream()
                 .filter(script ->
                         script.hasFewExamples() && script.head().events().isEmpty())

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import lombok.With;
 import org.bandeng.dialog.ConversationState;
@@ -11,11 +12,9 @@ import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
-import org.bandeng.interpreter.command.Command;
-import org.bandeng.interpreter.command.Confirmation;
-import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.Triage;
+import org.bandeng.notification.ChatQuestion;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param tickets the sender's own, followed and assigned tickets, the one that they heard of last first
  * @param emergency the emergency that the sender has reported in the last hours, if its ticket is open
  * @param asked the question that the bot has just answered; empty after any other message
- * @param latest with the tickets, it gives the {@link Subject}
+ * @param latest with the tickets, it gives the subject
  */
 public record Situation(
         Scripts scripts,
@@ -37,7 +36,7 @@ public record Situation(
         List<KnownTicket> tickets,
         @Nullable Emergency emergency,
         String asked,
-        Subject.@Nullable Latest latest) {
+        @Nullable Latest latest) {
 
     public Situation {
         questions = List.copyOf(questions);
@@ -63,6 +62,15 @@ public record Situation(
         /** For this long, words that name no other matter are about the emergency. */
         public static final Duration SAME_TALK = Duration.ofHours(3);
     }
+
+    /**
+     * What the tickets cannot tell: a feature's last message, or the subject of the person's own last one.
+     *
+     * @param ticket its number; empty if the subject is a feature's
+     * @param otherMatter the words for which the reply has offered 另一件事; empty if there are none
+     */
+    public record Latest(
+            String ticket, @Nullable ChatQuestion question, boolean ours, Duration age, String otherMatter) {}
 
     /** Changes what the sender has written before, and the options of features, which they may repeat. */
     public Situation withWordsChanged(UnaryOperator<String> change) {
@@ -118,11 +126,50 @@ public record Situation(
         return question(OpenQuestion.Source.DIALOG).flatMap(question -> scripts.named(question.script()));
     }
 
+    /** Returns whether a script's question is open and of this sort. */
+    public boolean isAsking(Predicate<OpenQuestion.OfDialog> sort) {
+        return dialogQuestion().filter(sort).isPresent();
+    }
+
     /** Returns whether the script for an event has asked the open question. */
     public boolean isAskedBy(String event) {
-        return askingScript()
-                .filter(script -> script.head().events().contains(event))
-                .isPresent();
+        return isAsking(asked -> isScript(asked.script(), script -> script.isForEvent(event)));
+    }
+
+    /** Returns whether a script exists and is of this sort. */
+    public boolean isScript(String name, Predicate<Script> sort) {
+        return scripts.named(name).filter(sort).isPresent();
+    }
+
+    /** Returns the message that started the open dialog; empty if there is none. */
+    public String opening() {
+        return dialogQuestion().map(OpenQuestion.OfDialog::opening).orElse("");
+    }
+
+    /** Returns the message that the bot is asking the resident to explain; empty if it asks something else. */
+    public String vagueOpening() {
+        return isAsking(OpenQuestion.OfDialog::vague) ? opening() : "";
+    }
+
+    /** Returns whether the sender has reported an emergency, and has not called it off. */
+    public boolean isInDanger() {
+        return emergency != null && !emergency.calledOff();
+    }
+
+    /** Returns whether an emergency or an assignee's job is being talked about. Neither is an ordinary matter. */
+    public boolean hasOwnRules() {
+        return isInDanger() || isAskedBy("emergency") || isAskedBy("work");
+    }
+
+    /** A script may go on asking after it has registered its report. */
+    public boolean hasDraft() {
+        return isTakingReport()
+                && dialog.stack().stream().noneMatch(frame -> frame.answers().containsKey("ticket.number"));
+    }
+
+    /** Returns the sender's own open tickets that are no emergencies, latest first. */
+    public List<KnownTicket> ordinaryTickets() {
+        return ownOpenTickets().stream().filter(ticket -> !ticket.urgent()).toList();
     }
 
     /** Returns whether the bot is taking a report that is not registered yet. */
@@ -135,16 +182,7 @@ public record Situation(
 
     /** Returns whether the open question is the follow-up script's only yes-or-no question: whether to reopen a ticket. */
     public boolean isAskedToReopen() {
-        return isAskedBy("follow-up")
-                && dialogQuestion()
-                        .filter(question -> question.type().equals("yes-no"))
-                        .isPresent();
-    }
-
-    /** Returns whether a command starts a script that opens a ticket. */
-    public boolean startsReport(Command command) {
-        return command instanceof DialogCommand.Start start
-                && scripts.named(start.script()).filter(Script::opensTicket).isPresent();
+        return isAskedBy("follow-up") && isAsking(asked -> asked.type().equals("yes-no"));
     }
 
     /** Returns the tickets that the sender has reported or follows. */
@@ -182,17 +220,6 @@ public record Situation(
         return dialogQuestion()
                 .filter(any -> !registered && isAskedBy("emergency"))
                 .map(asked -> Triage.of(asked.opening(), analyses));
-    }
-
-    /** Returns the one ticket whose number the message names. A room can have the same number. */
-    public Optional<KnownTicket> ticketNamedIn(Message message) {
-        List<KnownTicket> named = reported().stream()
-                .filter(ticket -> message.text().contains(ticket.number()))
-                .filter(ticket -> List.of(message.text().split("[^0-9]+")).contains(ticket.number()))
-                .filter(ticket -> message.words().analysis().place().places().stream()
-                        .noneMatch(place -> place.name().contains(ticket.number())))
-                .toList();
-        return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
     }
 
     /** Finds a ticket that the sender has reported or follows. */

@@ -3,7 +3,6 @@ package org.bandeng.interpreter;
 import java.time.Duration;
 import java.util.Optional;
 import org.bandeng.notification.ChatQuestion;
-import org.jspecify.annotations.Nullable;
 
 /** What a person last wrote about, or the last message of ours that reached them. Their next words belong to it. */
 public sealed interface Subject {
@@ -26,25 +25,9 @@ public sealed interface Subject {
     /** A feature's message, such as an invitation or a request to move a car. */
     record OfFeature(ChatQuestion question, boolean ours) implements Subject {}
 
-    /**
-     * What the tickets cannot tell: a feature's last message, or the subject of the person's own last one.
-     *
-     * @param ticket its number; empty if the subject is a feature's
-     * @param otherMatter the words for which the reply has offered 另一件事; empty if there are none
-     */
-    record Latest(String ticket, @Nullable ChatQuestion question, boolean ours, Duration age, String otherMatter) {
-
-        boolean lasts() {
-            return age.compareTo(ours ? OURS : GAP) <= 0;
-        }
-    }
-
     /** Returns empty if nothing is being talked about. An emergency and an assignee's job have their own rules. */
     static Optional<Subject> of(Message message, Situation situation) {
-        Situation.Emergency emergency = situation.emergency();
-        if ((emergency != null && !emergency.calledOff())
-                || situation.isAskedBy("emergency")
-                || situation.isAskedBy("work")) {
+        if (situation.hasOwnRules()) {
             return Optional.empty();
         }
         if (situation.isTakingReport()) {
@@ -53,7 +36,8 @@ public sealed interface Subject {
                     .dialogQuestion()
                     .map(asked -> new OfReport(asked, asked.age().compareTo(GAP) > 0));
         }
-        Optional<Latest> latest = Optional.ofNullable(situation.latest()).filter(Latest::lasts);
+        Optional<Situation.Latest> latest = Optional.ofNullable(situation.latest())
+                .filter(last -> last.age().compareTo(last.ours() ? OURS : GAP) <= 0);
         Optional<OfTicket> ticket = situation.reported().stream()
                 .filter(each -> each.lastWord() != KnownTicket.LastWord.PAST || isContinued(each, latest))
                 .findFirst()
@@ -64,20 +48,20 @@ public sealed interface Subject {
         return latest.filter(last ->
                         ticket.filter(about -> comesFirst(about, last, message)).isEmpty())
                 .flatMap(last ->
-                        Optional.ofNullable(last.question).<Subject>map(asked -> new OfFeature(asked, last.ours)))
+                        Optional.ofNullable(last.question()).<Subject>map(asked -> new OfFeature(asked, last.ours())))
                 .or(() -> ticket);
     }
 
     /** An announcement may arrive with a receipt, while the person is still describing their problem. */
-    private static boolean comesFirst(OfTicket about, Latest last, Message message) {
-        boolean interrupts = last.question != null
-                && last.question.type() == ChatQuestion.Type.NONE
+    private static boolean comesFirst(OfTicket about, Situation.Latest last, Message message) {
+        boolean interrupts = last.question() != null
+                && last.question().type() == ChatQuestion.Type.NONE
                 && !about.ours
-                && !QuestionReader.hasFormOfQuestion(message.text());
-        return interrupts || (!last.ours && about.ticket.told().compareTo(last.age) < 0);
+                && !QuestionForms.isQuestion(message.text());
+        return interrupts || (!last.ours() && about.ticket.told().compareTo(last.age()) < 0);
     }
 
-    private static boolean isContinued(KnownTicket ticket, Optional<Latest> latest) {
-        return latest.filter(last -> last.ticket.equals(ticket.number())).isPresent();
+    private static boolean isContinued(KnownTicket ticket, Optional<Situation.Latest> latest) {
+        return latest.filter(last -> last.ticket().equals(ticket.number())).isPresent();
     }
 }

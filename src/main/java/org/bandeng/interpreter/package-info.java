@@ -13,7 +13,6 @@
             "dialog :: slot",
             "nlu",
             "nlu :: danger",
-            "nlu :: passage",
             "nlu :: place",
             "nlu :: privacy",
             "nlu :: question",

@@ -6,7 +6,6 @@ import java.util.regex.Pattern;
 import org.bandeng.community.settings.Office;
 import org.bandeng.community.settings.OfficeFacts;
 import org.bandeng.interpreter.QuestionForms;
-import org.bandeng.interpreter.QuestionReader;
 import org.bandeng.nlu.question.EverydayQuestions;
 import org.bandeng.nlu.question.Faq;
 import org.bandeng.nlu.question.QuestionSubject;
@@ -22,7 +21,7 @@ public record PackagedAnswers(OfficeFacts facts) {
 
     /** Returns the entry as it may be said; empty if staff should answer instead. */
     public Optional<Faq.Entry> fit(Faq.Entry entry, String question) {
-        if (QuestionReader.isProtest(question)) {
+        if (QuestionForms.isProtest(question)) {
             return Optional.empty();
         }
         if (!entry.answer().lines().allMatch(SHIPPED::contains)) {

@@ -14,7 +14,6 @@
             "dialog",
             "interpreter",
             "interpreter :: command",
-            "interpreter :: policy",
             "nlu",
             "nlu :: privacy",
             "notification",

@@ -25,7 +25,7 @@ public record Analysis(
         double alarmProbability) {
 
     /** The probability from which a guess needs no confirmation: 19 of 20 such guesses are right. */
-    static final double CONFIDENCE_THRESHOLD = 0.68;
+    public static final double CONFIDENCE_THRESHOLD = 0.68;
 
     public Analysis {
         guesses = List.copyOf(guesses);

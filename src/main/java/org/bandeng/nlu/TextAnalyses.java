@@ -45,7 +45,7 @@ public final class TextAnalyses {
         return once(TimeReader.class, List.of(text, now), () -> TimeReader.read(now, text));
     }
 
-    String withoutAddress(String text) {
+    public String withoutAddress(String text) {
         return once(PlainText.class, text, () -> PlainText.withoutAddress(text));
     }
 

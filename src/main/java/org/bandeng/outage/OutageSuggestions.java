@@ -13,7 +13,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.Utility;
-import org.bandeng.interpreter.UtilityReader;
+import org.bandeng.interpreter.clause.UtilityReader;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketRepository;

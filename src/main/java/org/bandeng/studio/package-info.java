@@ -25,6 +25,7 @@
             "interpreter :: command",
             "interpreter :: learned",
             "interpreter :: policy",
+            "interpreter :: reading",
             "knowledge",
             "knowledge :: document",
             "nlu",

@@ -12,9 +12,9 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.learned.LabelledTurn;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.publishing.DialogRelease;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -56,7 +56,7 @@ public class InterpreterBenchmark {
         int at = next++ % turns.size();
         LabelledTurn turn = turns.get(at);
         Situation situation = situations.get(at);
-        Message message = reader.read(turn.message(), "", release.scripts(), situation.dialog());
+        Message message = Message.read(reader, turn.message(), "", release.scripts(), situation.dialog());
         return new CommandPolicy(
                         situation, message, LearnedInterpreter.shipped().read(situation, message))
                 .decide();

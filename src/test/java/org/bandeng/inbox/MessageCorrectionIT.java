@@ -21,7 +21,7 @@ import org.bandeng.conversation.history.Transcript;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.learned.LabelledTurn;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.studio.evaluation.TurnScores;
 import org.bandeng.support.Browser;

@@ -12,6 +12,8 @@ import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.CommandBuilder;
+import org.bandeng.interpreter.reading.Interpretation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,7 +51,7 @@ class CompetingRulesTest {
         ForcedReadings forced = forced("西门的路灯也坏了，今晚就得有人来修", ticket("1013", "lighting", "东门路灯坏了", "东门", "1m"));
 
         assertThat(decide(forced, reading(forced, Verb.START, "", 1)).commands())
-                .anyMatch(forced.situation()::startsReport);
+                .anyMatch(each -> each.startsReport(forced.situation()));
     }
 
     @ParameterizedTest
@@ -77,7 +79,7 @@ class CompetingRulesTest {
         ForcedReadings forced = forced("3号楼2单元灯坏了，修好后删除我的信息");
 
         assertThat(decide(forced, reading(forced, Verb.START, "", 1)).commands())
-                .anyMatch(forced.situation()::startsReport)
+                .anyMatch(each -> each.startsReport(forced.situation()))
                 .anyMatch(GeneralCommand.RequestPerson.class::isInstance);
     }
 

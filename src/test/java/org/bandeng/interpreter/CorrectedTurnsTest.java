@@ -13,12 +13,14 @@ import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
-import org.bandeng.interpreter.learned.CorrectedTurns;
 import org.bandeng.interpreter.learned.LabelledTurn;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.CommandBuilder;
+import org.bandeng.interpreter.reading.CorrectedTurns;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.nlu.danger.DangerSigns;
 import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.api.Test;
@@ -167,6 +169,7 @@ class CorrectedTurnsTest {
     }
 
     private static Message read(String text) {
-        return READER.read(text, "", RELEASE.scripts(), situation("none").dialog());
+        return Message.read(
+                READER, text, "", RELEASE.scripts(), situation("none").dialog());
     }
 }

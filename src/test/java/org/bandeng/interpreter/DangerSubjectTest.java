@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bandeng.interpreter.policy.TodayRulesTest.ticket;
 
 import java.util.List;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.policy.Decision;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.YesNo;
-import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.reading.ExactConfirmation;
 import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.learned.LabelledTurn;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
+import org.bandeng.interpreter.learned.Labeller;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.CommandBuilder;
+import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.publishing.DialogRelease;
 
 /** Reads a message as each command that its situation offers, so that a test shows a rule to hold when the model is wrong. */
@@ -30,13 +32,13 @@ public record ForcedReadings(Situation situation, Message message) {
         TurnSituation written = LabelledTurn.parse(line.replace('\'', '"')).situation();
         MessageReader reader = written.reader(READER);
         Situation known = written.toSituation(RELEASE.scripts(), RELEASE.notices(), reader);
-        return new ForcedReadings(known, reader.read(text, "", RELEASE.scripts(), known.dialog()));
+        return new ForcedReadings(known, Message.read(reader, text, "", RELEASE.scripts(), known.dialog()));
     }
 
     /** Returns each offered command that can be built from the whole message, once as a sure and once as a doubtful guess. */
     public List<Interpretation> readings() {
         CommandBuilder builder = new CommandBuilder(situation, message);
-        List<Interpretation> readings = LearnedInterpreter.shipped().offered(situation, true).stream()
+        List<Interpretation> readings = Labeller.shipped().offered(situation, true).stream()
                 .map(label -> List.of(label.withWords(message.text())))
                 .flatMap(
                         labels -> DoubleStream.of(1, 0.5).boxed().flatMap(sure -> builder.build(labels, sure).stream()))

@@ -14,9 +14,10 @@ import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.learned.CommandModel;
 import org.bandeng.interpreter.learned.CommandModelTrainer;
 import org.bandeng.interpreter.learned.LabelledTurn;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.policy.CommandPolicy;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.studio.evaluation.TurnScores;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,7 @@ class LearnedInterpreterTest {
                 "t1", RELEASE.categoriesOf(report).get(0), report, report, "1m", null, null, false, 0, null);
         Situation situation = new TurnSituation(null, false, false, null, null, List.of(ticket), null)
                 .toSituation(RELEASE.scripts(), RELEASE.notices(), READER);
-        Message message = READER.read(text, "", RELEASE.scripts(), situation.dialog());
+        Message message = Message.read(READER, text, "", RELEASE.scripts(), situation.dialog());
         return new CommandPolicy(
                         situation, message, LearnedInterpreter.shipped().read(situation, message))
                 .decide().commands().stream()
@@ -93,7 +94,7 @@ class LearnedInterpreterTest {
     @CsvSource({"'楼道灯坏了三天了，还有电梯老是抖', 2", "'灯坏了好几天，老人摔了一跤，物业说没电工', 1"})
     void onlyAnotherSubjectIsAnotherReport(String text, int reports) {
         Situation situation = TurnSituation.NONE.toSituation(RELEASE.scripts(), RELEASE.notices(), READER);
-        Message message = READER.read(text, "", RELEASE.scripts(), situation.dialog());
+        Message message = Message.read(READER, text, "", RELEASE.scripts(), situation.dialog());
 
         List<Interpretation> readings = LearnedInterpreter.shipped().read(situation, message);
 

@@ -3,13 +3,11 @@ package org.bandeng.interpreter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bandeng.interpreter.policy.TodayRulesTest.ticket;
 
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
-import org.bandeng.interpreter.policy.TodayRules;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -98,7 +96,7 @@ class LookAlikesTest {
         String asked = "'questions':[{'type':'place','script':'facilities','opening':'%s'}]".formatted(report);
         ForcedReadings turn = ForcedReadings.of(asked, place);
 
-        assertThat(new TodayRules(turn.situation(), turn.message()).advice(decide(asked, place)))
+        assertThat(CommandPolicy.advice(turn.situation(), turn.message(), decide(asked, place)))
                 .isEmpty();
     }
 

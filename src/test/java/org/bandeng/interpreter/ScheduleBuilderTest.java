@@ -14,9 +14,10 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.policy.CommandPolicy;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
+import org.bandeng.interpreter.reading.ScheduleBuilder;
 import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,7 +90,7 @@ class ScheduleBuilderTest {
         List<TurnSituation.Ticket> jobs = List.of(job("1003", "road-drainage", "马桶堵了", "3号楼2单元501", "1m", null));
         Situation situation = new TurnSituation(null, true, false, null, null, jobs, null)
                 .toSituation(RELEASE.scripts(), RELEASE.notices(), READER);
-        Message message = READER.read(text, "", RELEASE.scripts(), situation.dialog());
+        Message message = Message.read(READER, text, "", RELEASE.scripts(), situation.dialog());
 
         assertThat(new ScheduleBuilder(situation, message).build(new Label(Verb.WORK, "visit-time", "1003", text)))
                 .get()
@@ -102,7 +103,7 @@ class ScheduleBuilderTest {
     }
 
     private static List<Command> commands(Situation situation, String text) {
-        Message message = READER.read(text, "", RELEASE.scripts(), situation.dialog());
+        Message message = Message.read(READER, text, "", RELEASE.scripts(), situation.dialog());
         return new CommandPolicy(
                         situation, message, LearnedInterpreter.shipped().read(situation, message))
                 .decide()

@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
-import org.bandeng.interpreter.policy.ReportParts;
+import org.bandeng.interpreter.reading.CommandBuilder;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.RepairReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -149,7 +150,7 @@ class SecondMatterPlaceTest {
     private static Stream<String> places(Decision decision) {
         return decision.commands().stream()
                 .filter(DialogCommand.Start.class::isInstance)
-                .flatMap(start -> ReportParts.requestsOf((DialogCommand.Start) start).stream())
+                .flatMap(start -> ((DialogCommand.Start) start).requests().stream())
                 .map(SecondMatterPlaceTest::name);
     }
 

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.bandeng.community.Utility;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Template;
+import org.bandeng.interpreter.clause.UtilityReader;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
 import org.junit.jupiter.params.ParameterizedTest;

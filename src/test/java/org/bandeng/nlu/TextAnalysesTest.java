@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bandeng.conversation.Plan;
-import org.bandeng.interpreter.CommandBuilder;
-import org.bandeng.interpreter.ExactCommands;
 import org.bandeng.interpreter.ForcedReadings;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
-import org.bandeng.interpreter.policy.TodayRules;
+import org.bandeng.interpreter.policy.CommandPolicy;
+import org.bandeng.interpreter.reading.CommandBuilder;
+import org.bandeng.interpreter.reading.ExactCommands;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.nlu.danger.DangerSigns;
 import org.bandeng.nlu.place.ListMarks;
 import org.bandeng.nlu.place.PlaceReader;
@@ -86,7 +86,7 @@ class TextAnalysesTest {
         Situation situation =
                 TurnSituation.NONE.toSituation(RELEASE.scripts(), RELEASE.notices(), ForcedReadings.READER);
         plan(situation, text);
-        Message message = ForcedReadings.READER.read(text, "", RELEASE.scripts(), situation.dialog());
+        Message message = Message.read(ForcedReadings.READER, text, "", RELEASE.scripts(), situation.dialog());
         CommandBuilder builder = new CommandBuilder(situation, message);
         Label report = new Label(Verb.START, "", "", text);
         List<Label> split = Stream.of(text.split("，")).map(report::withWords).toList();
@@ -103,11 +103,13 @@ class TextAnalysesTest {
 
     private static void plan(Situation situation, String text) {
         MessageReader reader = ForcedReadings.READER.forOneTurn();
-        Message message = reader.read(text, "", RELEASE.scripts(), situation.dialog());
+        Message message = Message.read(reader, text, "", RELEASE.scripts(), situation.dialog());
         List<Interpretation> readings = new ArrayList<>(new ExactCommands(situation, message).read(List.of()));
         readings.addAll(LearnedInterpreter.shipped().read(situation, message));
-        TodayRules later = new TodayRules(situation, reader.read(text, "", RELEASE.scripts(), situation.dialog()));
-        Plan.of(situation, message, readings).decisions().forEach(later::advice);
+        Message later = Message.read(reader, text, "", RELEASE.scripts(), situation.dialog());
+        Plan.of(situation, message, readings)
+                .decisions()
+                .forEach(decision -> CommandPolicy.advice(situation, later, decision));
     }
 
     private static List<String> callsDuring(Runnable turn) {

@@ -16,8 +16,8 @@ import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.PushRights;
 import org.bandeng.dialog.ReplyComposer;
 import org.bandeng.interpreter.ForcedReadings;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.publishing.DialogRelease;
 import reactor.core.publisher.Mono;
 

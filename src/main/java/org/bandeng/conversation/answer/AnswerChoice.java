@@ -11,7 +11,7 @@ import org.bandeng.community.settings.Office;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.dialog.Variables;
-import org.bandeng.interpreter.QuestionReader;
+import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.knowledge.Enquiry;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.knowledge.OfficeAnswers;
@@ -156,7 +156,7 @@ public final class AnswerChoice {
 
     /** A follow-up may take its subject from the question before: 物业费多少钱, then 在哪交. */
     private List<Fact> factsAsked() {
-        if (QuestionReader.isProtest(enquiry.words())) {
+        if (QuestionForms.isProtest(enquiry.words())) {
             return List.of();
         }
         List<Fact> own = EverydayQuestions.factsIn(enquiry.words());

@@ -7,6 +7,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.data.Sql;
+import org.bandeng.interpreter.AskedQuestion;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Outbox;
 import org.springframework.stereotype.Repository;

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.bandeng.interpreter.CommandBuilder;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.learned.TurnSituations;
+import org.bandeng.interpreter.reading.CommandBuilder;
 
 /**
  * Lists the corrections that make sense for a message. Pure.

@@ -7,7 +7,7 @@ import org.bandeng.conversation.state.StoredSubject;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
-import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.Confirmation;
 import org.jspecify.annotations.Nullable;
 
 /**

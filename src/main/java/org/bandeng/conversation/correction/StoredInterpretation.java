@@ -10,6 +10,7 @@ import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.learned.TurnSituations;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.policy.Rule;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -19,9 +20,11 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param exact whether it was a tap or an exact command, which no model reads
  * @param situation its tickets have their numbers as references, and no words or places
+ * @param rules the codes of the rules that have changed the decision
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-public record StoredInterpretation(List<CommandSummary> commands, boolean exact, TurnSituation situation) {
+public record StoredInterpretation(
+        List<CommandSummary> commands, boolean exact, TurnSituation situation, List<String> rules) {
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -30,6 +33,7 @@ public record StoredInterpretation(List<CommandSummary> commands, boolean exact,
     public StoredInterpretation {
         commands = List.copyOf(Objects.requireNonNullElse(commands, List.of()));
         situation = Objects.requireNonNullElse(situation, TurnSituation.NONE);
+        rules = List.copyOf(Objects.requireNonNullElse(rules, List.of()));
     }
 
     /** Describes the decision of a plan that was carried out. */
@@ -40,7 +44,10 @@ public record StoredInterpretation(List<CommandSummary> commands, boolean exact,
                                 Stream.of(CommandSummary.OTHER_MATTER).filter(any -> plan.offersOtherMatter(decision)))
                         .toList(),
                 isExact(plan, decision),
-                TurnSituations.outline(plan.situation()));
+                TurnSituations.outline(plan.situation()),
+                plan.rules().get(plan.decisions().indexOf(decision)).stream()
+                        .map(Rule::code)
+                        .toList());
     }
 
     /** An exact command that has declined leaves the message to the model. */

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.bandeng.conversation.emergency.CardAdvice.Line;
 import org.bandeng.dialog.NotificationTexts;
-import org.bandeng.interpreter.QuestionReader;
+import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.nlu.danger.AdviceTopics;
 import org.bandeng.nlu.danger.Hazard;
 import org.bandeng.nlu.danger.Triage;
@@ -184,7 +184,7 @@ final class CardAdviser {
         if (now.called() && !before.called()) {
             return notice("helpline-called");
         }
-        return line == Line.STANDING && !now.hazard().isSelfHarm() && QuestionReader.hasFormOfQuestion(words)
+        return line == Line.STANDING && !now.hazard().isSelfHarm() && QuestionForms.isQuestion(words)
                 ? notice("emergency-unsure")
                 : "";
     }

@@ -8,14 +8,13 @@ import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.emergency.CardAdvice.Line;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.ReplyPart;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.QuestionReader;
+import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.policy.AlarmSubject;
-import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.AdviceTopics;
@@ -77,7 +76,7 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
         boolean acute = open != null && !open.calledOff();
         AlarmSubject subject = new AlarmSubject(situation, alarm);
         boolean named = result.reply().contains(alarm.number())
-                && decision.commands().stream().noneMatch(situation::startsReport);
+                && decision.commands().stream().noneMatch(each -> each.startsReport(situation));
         if (!acute
                 && !named
                 && !asksAboutDanger(result)
@@ -100,9 +99,7 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
     /** The bot asks about the danger on a mere guess. It leaves the standing line only for a plain statement. */
     private boolean isSaidToBeOver(KnownTicket alarm, TurnResult result) {
         StoredConversation.Emergency stored = result.after().emergency();
-        return (asksAboutDanger(result)
-                        && AlarmDenial.saysSafe(words, analyses())
-                        && !QuestionReader.hasFormOfQuestion(words))
+        return (asksAboutDanger(result) && AlarmDenial.saysSafe(words, analyses()) && !QuestionForms.isQuestion(words))
                 || (stored != null && stored.ticket().equals(alarm.number()) && stored.calledOffAt() != null);
     }
 
@@ -117,9 +114,9 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
         return situation.reported().stream()
                 .limit(1)
                 .filter(ticket -> ticket.isOwn() && ticket.urgent() && ticket.status() == KnownTicket.Status.WITHDRAWN)
-                .filter(ticket -> ticket.changed().compareTo(CommandPolicy.ONE_TALK) <= 0)
+                .filter(ticket -> ticket.changed().compareTo(KnownTicket.ONE_TALK) <= 0)
                 .filter(any -> !situation.isTakingReport()
-                        && decision.commands().stream().noneMatch(situation::startsReport))
+                        && decision.commands().stream().noneMatch(each -> each.startsReport(situation)))
                 .findFirst()
                 .map(ticket -> Triage.of(ticket.words(), analyses()))
                 .map(triage -> afterwards(result, triage));
@@ -130,7 +127,7 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
         return Optional.ofNullable(context.before().emergency())
                 .filter(stored -> stored.calledOffAt() != null && !words.isEmpty())
                 .flatMap(stored -> situation.ticket(stored.ticket()))
-                .filter(ticket -> !ticket.urgent() && ticket.isOpen() && ticket.isToldWithin(CommandPolicy.ONE_TALK))
+                .filter(ticket -> !ticket.urgent() && ticket.isOpen() && ticket.isToldWithin(KnownTicket.ONE_TALK))
                 .flatMap(ticket -> {
                     Triage triage = Triage.of(ticket.words(), analyses());
                     return hasAdvice(triage) || isRemarkOn(ticket, decision)

@@ -7,9 +7,9 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.ReplyPart;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.Triage;
 

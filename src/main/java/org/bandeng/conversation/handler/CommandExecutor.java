@@ -17,8 +17,8 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
-import org.bandeng.interpreter.policy.TodayRules;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -64,7 +64,7 @@ public class CommandExecutor {
 
     private static TurnResult withAdvice(TurnResult result, Decision decision, Plan plan, MessageContext context) {
         TurnResult advised = result;
-        for (String advice : new TodayRules(plan.situation(), context.read(plan.text(), "")).advice(decision)) {
+        for (String advice : CommandPolicy.advice(plan.situation(), context.read(plan.text(), ""), decision)) {
             advised = advised.with(ReplyPart.Kind.ADVICE.of(advice));
         }
         return advised;

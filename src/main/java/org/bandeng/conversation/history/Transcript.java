@@ -9,7 +9,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.data.UnitOfWork;
-import org.bandeng.interpreter.command.Confirmation;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.notification.Outbox;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;

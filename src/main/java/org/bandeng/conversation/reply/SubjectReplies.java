@@ -12,8 +12,8 @@ import org.bandeng.dialog.ReplyPart;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.Repair;
+import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
-import org.bandeng.interpreter.policy.SubjectRule;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,10 +49,10 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
     /** A new report needs no memory, because its dialog or its ticket says when it was talked about. */
     private Optional<StoredSubject> subjectOf(Decision decision) {
         Subject subject = plan.subject();
-        if (decision.commands().stream().anyMatch(plan.situation()::startsReport)) {
+        if (decision.commands().stream().anyMatch(each -> each.startsReport(plan.situation()))) {
             return Optional.empty();
         }
-        boolean added = SubjectRule.onlyAdds(decision);
+        boolean added = CommandPolicy.onlyAdds(decision);
         Optional<String> ticket = decision.commands().stream()
                 .filter(FollowUpCommand.class::isInstance)
                 .map(command -> ((FollowUpCommand) command).ticket().number())

@@ -5,9 +5,9 @@ import java.util.List;
 import lombok.With;
 import org.bandeng.conversation.answer.GivenAnswers;
 import org.bandeng.dialog.ConversationState;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.command.Confirmation;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package org.bandeng.conversation.state;
 import java.time.Duration;
 import java.time.Instant;
 import lombok.With;
-import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.Situation;
 import org.bandeng.notification.ChatQuestion;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ public record StoredSubject(
         boolean added,
         @With String otherMatter) {
 
-    public Subject.Latest latest(Instant now) {
-        return new Subject.Latest(ticket, question, false, Duration.between(at, now), otherMatter);
+    public Situation.Latest latest(Instant now) {
+        return new Situation.Latest(ticket, question, false, Duration.between(at, now), otherMatter);
     }
 }

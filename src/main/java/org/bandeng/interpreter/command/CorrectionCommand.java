@@ -2,6 +2,7 @@ package org.bandeng.interpreter.command;
 
 import java.util.List;
 import org.bandeng.community.ParkingDetails;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 
 /** A command that completes a ticket or begins its {@link Repair}. No model chooses these. */

@@ -1,9 +1,15 @@
 package org.bandeng.interpreter.command;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Script;
+import org.bandeng.interpreter.Situation;
 
 /** A command for the dialog engine. */
 public sealed interface DialogCommand extends Command {
+
+    Input.Words words();
 
     /**
      * Starts the script that the request's analysis names. A new report waits behind an open question.
@@ -12,8 +18,33 @@ public sealed interface DialogCommand extends Command {
      */
     record Start(Input.Words request, boolean replaces) implements DialogCommand {
 
+        /** Takes reports one after the other. */
+        public static Start of(List<Input.Words> requests, boolean replaces) {
+            Input.Words first = requests.get(0);
+            return new Start(
+                    first.withAnalysis(first.analysis().withFurtherRequests(requests.subList(1, requests.size()))),
+                    replaces);
+        }
+
+        /** Returns its reports, each without the further ones. */
+        public List<Input.Words> requests() {
+            Input.Words first = request.withAnalysis(request.analysis().withFurtherRequests(List.of()));
+            return Stream.concat(Stream.of(first), request.analysis().further().stream())
+                    .toList();
+        }
+
         public String script() {
-            return request.analysis().script();
+            return request.script();
+        }
+
+        @Override
+        public Input.Words words() {
+            return request;
+        }
+
+        @Override
+        public boolean startsReport(Situation situation) {
+            return situation.isScript(script(), Script::opensTicket);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.bandeng.interpreter.command;
 
 import java.time.LocalDateTime;
+import java.util.Map;
 import org.bandeng.dialog.Input;
 import org.bandeng.interpreter.KnownTicket;
 import org.jspecify.annotations.Nullable;
@@ -8,12 +9,27 @@ import org.jspecify.annotations.Nullable;
 /** A command about a ticket that the sender has reported or follows. */
 public sealed interface FollowUpCommand extends Command {
 
+    /** The replies that depend only on the type. */
+    Map<Class<?>, String> REPLIES = Map.ofEntries(
+            Map.entry(ShowStatus.class, "choice"),
+            Map.entry(Restore.class, "choice"),
+            Map.entry(Urge.class, "urge"),
+            Map.entry(Complain.class, "complain"),
+            Map.entry(RaisePriority.class, "today"),
+            Map.entry(Relocate.class, "correct"),
+            Map.entry(Fixed.class, "done"),
+            Map.entry(NotFixed.class, "undone"),
+            Map.entry(Withdraw.class, "cancel"),
+            Map.entry(Rate.class, "mark"));
+
     KnownTicket ticket();
 
     Input.Words words();
 
     /** Returns the value of the variable {@code reply} in the script {@code follow-up}, or of {@code asks} in {@code ticket-question}. */
-    String reply();
+    default String reply() {
+        return REPLIES.getOrDefault(getClass(), "words");
+    }
 
     /**
      * Adds the words to the ticket.
@@ -24,6 +40,11 @@ public sealed interface FollowUpCommand extends Command {
 
         public static Comment plain(KnownTicket ticket, Input.Words words) {
             return new Comment(ticket, "words", words);
+        }
+
+        @Override
+        public boolean isNote() {
+            return reply.equals("words") || reply.equals("detail");
         }
     }
 
@@ -63,44 +84,19 @@ public sealed interface FollowUpCommand extends Command {
     }
 
     /** Asks how far the ticket is. */
-    record ShowStatus(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
-        @Override
-        public String reply() {
-            return "choice";
-        }
-    }
+    record ShowStatus(KnownTicket ticket, Input.Words words) implements FollowUpCommand {}
 
     /** Asks for speed. */
-    record Urge(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
-        @Override
-        public String reply() {
-            return "urge";
-        }
-    }
+    record Urge(KnownTicket ticket, Input.Words words) implements FollowUpCommand {}
 
     /** Is angry about how the ticket is handled. */
-    record Complain(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
-        @Override
-        public String reply() {
-            return "complain";
-        }
-    }
+    record Complain(KnownTicket ticket, Input.Words words) implements FollowUpCommand {}
 
     /** Says that the problem has got worse and cannot wait for the next working day. */
-    record RaisePriority(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
-        @Override
-        public String reply() {
-            return "today";
-        }
-    }
+    record RaisePriority(KnownTicket ticket, Input.Words words) implements FollowUpCommand {}
 
     /** Moves the ticket to the place in the words' analysis. */
-    record Relocate(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
-        @Override
-        public String reply() {
-            return "correct";
-        }
-    }
+    record Relocate(KnownTicket ticket, Input.Words words) implements FollowUpCommand {}
 
     /**
      * Corrects what is wrong.
@@ -115,12 +111,7 @@ public sealed interface FollowUpCommand extends Command {
     }
 
     /** Says that the problem is gone. */
-    record Fixed(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
-        @Override
-        public String reply() {
-            return "done";
-        }
-    }
+    record Fixed(KnownTicket ticket, Input.Words words) implements FollowUpCommand {}
 
     /**
      * Says that the problem is still there, or is back.
@@ -131,28 +122,13 @@ public sealed interface FollowUpCommand extends Command {
         public NotFixed(KnownTicket ticket, Input.Words words) {
             this(ticket, false, words);
         }
-
-        @Override
-        public String reply() {
-            return "undone";
-        }
     }
 
     /** Calls the job off. */
-    record Withdraw(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
-        @Override
-        public String reply() {
-            return "cancel";
-        }
-    }
+    record Withdraw(KnownTicket ticket, Input.Words words) implements FollowUpCommand {}
 
     /** Takes a withdrawal back. */
-    record Restore(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
-        @Override
-        public String reply() {
-            return "choice";
-        }
-    }
+    record Restore(KnownTicket ticket, Input.Words words) implements FollowUpCommand {}
 
     /**
      * Rates the result, or corrects the rating.
@@ -163,34 +139,17 @@ public sealed interface FollowUpCommand extends Command {
      */
     record Rate(KnownTicket ticket, int score, boolean stated, String remark, Input.Words words)
             implements FollowUpCommand {
-        @Override
-        public String reply() {
-            return "mark";
+        public Rate withoutScore() {
+            return new Rate(ticket, 0, false, remark, words);
         }
     }
 
     /** Says that the report which the bot is taking was only more about this ticket. */
-    record SameProblem(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
-        @Override
-        public String reply() {
-            return "words";
-        }
-    }
+    record SameProblem(KnownTicket ticket, Input.Words words) implements FollowUpCommand {}
 
     /** Says that another ticket of the sender is about the same matter as this one, which stays. */
-    record Merge(KnownTicket ticket, KnownTicket duplicate, Input.Words words) implements FollowUpCommand {
-
-        @Override
-        public String reply() {
-            return "words";
-        }
-    }
+    record Merge(KnownTicket ticket, KnownTicket duplicate, Input.Words words) implements FollowUpCommand {}
 
     /** Says that the neighbour's ticket is not the sender's problem. */
-    record OtherProblem(KnownTicket ticket, Input.Words words) implements FollowUpCommand {
-        @Override
-        public String reply() {
-            return "words";
-        }
-    }
+    record OtherProblem(KnownTicket ticket, Input.Words words) implements FollowUpCommand {}
 }

@@ -5,6 +5,7 @@ import org.bandeng.community.Utility;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.Input;
 import org.bandeng.interpreter.AskedQuestion;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.OptionReader;
 import org.bandeng.notification.ChatQuestion;
@@ -13,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** A command that is about no dialog, ticket or emergency of the sender. */
 public sealed interface GeneralCommand extends Command {
 
-    /** Returns whether its handler may find that it does not apply, so that the next reading of the message counts. */
+    @Override
     default boolean mayDecline() {
-        return false;
+        return is(AnswerIfKnown.class, Outage.class, TapRating.class, Work.class, Feature.class, AnswerFeature.class);
     }
 
     /** Asks the office something. The question's analysis names the script that answers. */
@@ -29,18 +30,17 @@ public sealed interface GeneralCommand extends Command {
      */
     record AnswerQuestions(List<AskedQuestion> questions, String ticket, String report) implements GeneralCommand {
 
+        public boolean isAboutOffice() {
+            return questions.stream().anyMatch(question -> question.topic().isAboutOffice());
+        }
+
         public boolean withReport() {
             return !report.isEmpty();
         }
     }
 
     /** Answers a question from the office's knowledge, and declines if that has no answer. */
-    record AnswerIfKnown(String question) implements GeneralCommand {
-        @Override
-        public boolean mayDecline() {
-            return true;
-        }
-    }
+    record AnswerIfKnown(String question) implements GeneralCommand {}
 
     /**
      * Gives the sender's address.
@@ -76,11 +76,6 @@ public sealed interface GeneralCommand extends Command {
             MENTION_OR_DENY,
             LIST
         }
-
-        @Override
-        public boolean mayDecline() {
-            return true;
-        }
     }
 
     /** Asks for a member of staff. */
@@ -99,12 +94,7 @@ public sealed interface GeneralCommand extends Command {
     record LookUpTicket(String number) implements GeneralCommand {}
 
     /** Rates a ticket with a button of its survey, however old that is. */
-    record TapRating(String ticket, int score) implements GeneralCommand {
-        @Override
-        public boolean mayDecline() {
-            return true;
-        }
-    }
+    record TapRating(String ticket, int score) implements GeneralCommand {}
 
     /** Is angry, but about no ticket. If the words name a problem, their analysis names its script. */
     record Complain(Input.Words words) implements GeneralCommand {}
@@ -135,12 +125,7 @@ public sealed interface GeneralCommand extends Command {
      * @param ticket its number; empty if the sender has named none
      * @param certain whether the words can be nothing but a command, even if no ticket fits
      */
-    record Work(String action, String ticket, String words, boolean certain) implements GeneralCommand {
-        @Override
-        public boolean mayDecline() {
-            return true;
-        }
-    }
+    record Work(String action, String ticket, String words, boolean certain) implements GeneralCommand {}
 
     /**
      * Links the sender's WeChat to a staff account.
@@ -167,6 +152,11 @@ public sealed interface GeneralCommand extends Command {
         /** Ends the name of the command that takes the words which stay with the feature's last message. */
         public static final String NOTE = "-note";
 
+        /** Returns whether it takes words that stay with the feature's last message. */
+        public boolean takesNote() {
+            return name.endsWith(NOTE);
+        }
+
         /** How the sender has asked for it. */
         public enum Trigger {
             TAP,
@@ -177,11 +167,6 @@ public sealed interface GeneralCommand extends Command {
             /** One of the phrases that the notices list for it. */
             PHRASE,
             LEARNED
-        }
-
-        @Override
-        public boolean mayDecline() {
-            return true;
         }
     }
 
@@ -203,11 +188,6 @@ public sealed interface GeneralCommand extends Command {
         /** Answers a question that takes any text. */
         public static AnswerFeature inWords(OpenQuestion.OfFeature asked, String words) {
             return new AnswerFeature(asked.question(), words, asked.question().context(), words, false);
-        }
-
-        @Override
-        public boolean mayDecline() {
-            return true;
         }
     }
 }

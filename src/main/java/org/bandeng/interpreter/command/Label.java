@@ -5,10 +5,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Objects;
 import lombok.With;
-import org.bandeng.interpreter.CommandBuilder;
 
 /**
- * A command as a model names it and as a labelled turn writes it. {@link CommandBuilder} reads its values.
+ * A command as a model names it and as a labelled turn writes it. {@code CommandBuilder} reads its values.
  *
  * @param kind tells the variants of a verb apart, such as {@code cost} for {@code AskAbout}; may be empty
  * @param target the ticket's number, or the position of the question among the open ones; empty if there is none

@@ -51,8 +51,7 @@ final class Features {
 
     /** Returns the kind of situation with which all other features are crossed. */
     private static String stageOf(Situation situation) {
-        Situation.Emergency emergency = situation.emergency();
-        if (emergency != null && !emergency.calledOff()) {
+        if (situation.isInDanger()) {
             return "emergency";
         }
         OpenQuestion question = situation.questions().stream()
@@ -295,9 +294,7 @@ final class Features {
     }
 
     private boolean namesKeyword(Part part, KnownTicket ticket) {
-        return situation.scripts().named(ticket.script()).stream()
-                .flatMap(script -> script.head().about().stream())
-                .anyMatch(part.text()::contains);
+        return situation.isScript(ticket.script(), script -> script.hasKeywordIn(part.text()));
     }
 
     private static String placeRelation(Part part, KnownTicket ticket) {
@@ -305,8 +302,7 @@ final class Features {
             return "named" + part.place().named() + ticket.place().isEmpty();
         }
         boolean same = part.place().places().stream()
-                .anyMatch(place ->
-                        ticket.place().startsWith(place.name()) || place.name().startsWith(ticket.place()));
+                .anyMatch(place -> ticket.isWithin(place.name()) || place.name().startsWith(ticket.place()));
         return same ? "same" : "other";
     }
 
@@ -322,8 +318,7 @@ final class Features {
     }
 
     private double similarity(Part part, String text) {
-        return part.vector()
-                .similarity(message.reader().understanding().vectorizer().vector(text, message.analyses()));
+        return part.vector().similarity(message.understanding().vectorizer().vector(text, message.analyses()));
     }
 
     private static int bucket(double value, double[] limits) {

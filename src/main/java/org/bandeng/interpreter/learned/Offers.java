@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.Verb;
 
 /** Lists the commands that a situation allows, one for each target. */
@@ -19,8 +19,6 @@ record Offers(Situation situation) {
 
     /** An ended ticket is no longer talked about after this time. */
     private static final Duration ENDED_WINDOW = Duration.ofDays(30);
-
-    private static final Duration REPLY_WINDOW = Duration.ofDays(2);
 
     private static final List<String> NO_TARGET = List.of("");
 
@@ -76,7 +74,7 @@ record Offers(Situation situation) {
             case ADD_DETAIL -> when(situation.isTakingReport());
             case UPDATE_EMERGENCY -> when(emergency != null);
             case NO_DANGER, ALL_CLEAR ->
-                when((emergency != null && !emergency.calledOff())
+                when(situation.isInDanger()
                         || (verb == Verb.NO_DANGER
                                 && situation
                                         .confirmation(Confirmation.Kind.DANGER)
@@ -100,7 +98,7 @@ record Offers(Situation situation) {
     private List<String> start(String kind) {
         return kind.equals("also") || kind.equals("nearby")
                 ? reported(ticket -> ticket.isOpen()
-                        && ticket.isToldWithin(REPLY_WINDOW)
+                        && ticket.isToldWithin(KnownTicket.REPLY_WINDOW)
                         && !ticket.place().isEmpty())
                 : NO_TARGET;
     }
@@ -122,10 +120,11 @@ record Offers(Situation situation) {
     private List<String> aboutTicket(Verb verb, String kind) {
         Predicate<KnownTicket> recentlyWithdrawn = ticket -> ticket.isOwn()
                 && ticket.status() == KnownTicket.Status.WITHDRAWN
-                && ticket.isToldWithin(verb == Verb.RESTORE ? ENDED_WINDOW : REPLY_WINDOW);
+                && ticket.isToldWithin(verb == Verb.RESTORE ? ENDED_WINDOW : KnownTicket.REPLY_WINDOW);
         Predicate<KnownTicket> ordinary = ticket -> !isOpenEmergency(ticket);
         Predicate<KnownTicket> open = ordinary.and(KnownTicket::isOpen);
-        Predicate<KnownTicket> current = open.or(ticket -> ticket.isFinished() && ticket.isToldWithin(REPLY_WINDOW));
+        Predicate<KnownTicket> current =
+                open.or(ticket -> ticket.isFinished() && ticket.isToldWithin(KnownTicket.REPLY_WINDOW));
         Predicate<KnownTicket> known = open.or(ticket -> ticket.isFinished() && ticket.isToldWithin(ENDED_WINDOW));
         return switch (verb) {
             case COMMENT, ASK_ABOUT -> reported(current);
@@ -154,7 +153,8 @@ record Offers(Situation situation) {
 
     /** Outside a report, "the same problem" says that two tickets are one. */
     private List<String> latestOfSeveral(Predicate<KnownTicket> open) {
-        List<String> recent = reported(open.and(ticket -> ticket.isOwn() && ticket.isToldWithin(REPLY_WINDOW)));
+        List<String> recent =
+                reported(open.and(ticket -> ticket.isOwn() && ticket.isToldWithin(KnownTicket.REPLY_WINDOW)));
         return recent.size() > 1 ? recent.subList(0, 1) : List.of();
     }
 

@@ -68,7 +68,7 @@ record Part(
     }
 
     private static Part of(Input.Words words, String letters, Set<PersonalData.Kind> personal, Message message) {
-        Understanding understanding = message.reader().understanding();
+        Understanding understanding = message.understanding();
         Map<String, Double> categories = understanding.categoriesByCharacters(letters);
         return new Part(
                 words,
@@ -84,7 +84,7 @@ record Part(
     }
 
     PlaceMatch place() {
-        return words.analysis().place();
+        return words.place();
     }
 
     double probabilityOf(String script) {

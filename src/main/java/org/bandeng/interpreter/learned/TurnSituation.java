@@ -19,12 +19,12 @@ import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.dialog.slot.SlotType;
 import org.bandeng.dialog.slot.TextSlot;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.Triage;
 import org.bandeng.notification.ChatQuestion;
@@ -128,8 +128,7 @@ public record TurnSituation(
 
     private static KnownTicket known(Ticket ticket, Scripts scripts, MessageReader reader) {
         Duration age = DurationStyle.SIMPLE.parse(ticket.told());
-        PlaceMatch place =
-                reader.words(orEmpty(ticket.place()), "", null).analysis().place();
+        PlaceMatch place = reader.words(orEmpty(ticket.place()), "", null).place();
         return new KnownTicket(
                 ticket.ref(),
                 ticket.script(),

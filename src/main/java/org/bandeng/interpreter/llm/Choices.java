@@ -11,7 +11,7 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 
 /** What the model may choose from in one situation. Tickets and questions have short names, which are the same in every run. */
 final class Choices {
@@ -31,8 +31,8 @@ final class Choices {
                         .thenComparing(ticket -> -ticket.number().length())
                         .thenComparing(KnownTicket::number, Comparator.reverseOrder()))
                 .toList();
-        this.labels = ordered(learned.offered(situation, true));
-        this.parts = ordered(learned.offered(situation, false));
+        this.labels = ordered(learned.labeller().offered(situation, true));
+        this.parts = ordered(learned.labeller().offered(situation, false));
     }
 
     private List<Label> ordered(List<Label> offered) {

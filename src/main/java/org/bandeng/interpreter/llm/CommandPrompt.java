@@ -105,11 +105,7 @@ final class CommandPrompt {
     }
 
     private String describe(KnownTicket ticket) {
-        boolean secret = situation
-                .scripts()
-                .named(ticket.script())
-                .filter(ModelGuard::isSensitive)
-                .isPresent();
+        boolean secret = situation.isScript(ticket.script(), ModelGuard::isSensitive);
         return join(
                 secret ? "(withheld)" : ticket.script(),
                 secret || !ticket.isOwn() ? "" : excerpt(ticket.words()),
@@ -220,7 +216,7 @@ final class CommandPrompt {
     }
 
     /** As a JSON string, a resident's text cannot pass for another line of the prompt. */
-    static String quote(String text) {
+    private static String quote(String text) {
         return ChatFormat.JSON.writeValueAsString(text);
     }
 

@@ -8,17 +8,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
-import org.bandeng.interpreter.CommandBuilder;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.policy.CommandPolicy;
-import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.CommandBuilder;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -105,7 +105,7 @@ final class LlmInterpreter implements ModelInterpreter {
     private static List<Interpretation> build(
             CommandAnswer answer, Situation situation, Message message, List<Interpretation> own) {
         CommandBuilder builder = new CommandBuilder(situation, message, answer.scripts());
-        double share = CommandPolicy.SECOND_OPINION / answer.readings().size();
+        double share = Thresholds.SECOND_OPINION / answer.readings().size();
         List<Interpretation> chosen = answer.readings().stream()
                 .flatMap(
                         labels -> builder
@@ -116,7 +116,7 @@ final class LlmInterpreter implements ModelInterpreter {
                 .toList();
         // Commands are built when they are read. A fault must show here, where the learned readings can stand in.
         chosen.forEach(reading -> reading.commands().forEach(Objects::requireNonNull));
-        if (chosen.isEmpty() || !new Decision.Execute(chosen.get(0).commands()).mayDecline()) {
+        if (chosen.isEmpty() || !chosen.get(0).mayDecline()) {
             return chosen;
         }
         // If a feature finds nothing to do, the learned readings are next.

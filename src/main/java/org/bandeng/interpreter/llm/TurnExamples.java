@@ -134,7 +134,7 @@ final class TurnExamples {
                 lines.add("%s%s => %s"
                         .formatted(
                                 example.context().isEmpty() ? "" : "[" + example.context() + "] ",
-                                CommandPrompt.quote(new Masker().mask(example.message())),
+                                ChatFormat.JSON.writeValueAsString(new Masker().mask(example.message())),
                                 String.join(", ", example.names())));
             }
         }

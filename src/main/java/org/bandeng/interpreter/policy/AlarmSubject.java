@@ -25,14 +25,15 @@ public record AlarmSubject(Situation situation, KnownTicket alarm) {
 
     /** Returns whether a decision deals with no other matter. */
     public boolean isAllOf(Decision decision) {
-        return decision.commands().stream().allMatch(command -> isNamedBy(command) || reachesStaff(command));
+        return decision.all(command -> isNamedBy(command) || reachesStaff(command));
     }
 
     /** Returns whether a command only puts the sender in touch with staff, which never does harm. */
     boolean reachesStaff(Command command) {
-        return command instanceof GeneralCommand.SetContact
-                || command instanceof GeneralCommand.RequestPerson
-                || command instanceof GeneralCommand.MessageToStaff
+        return command.is(
+                        GeneralCommand.SetContact.class,
+                        GeneralCommand.RequestPerson.class,
+                        GeneralCommand.MessageToStaff.class)
                 || starts("person", command, situation);
     }
 
@@ -43,7 +44,6 @@ public record AlarmSubject(Situation situation, KnownTicket alarm) {
 
     private static boolean starts(String event, Command command, Situation situation) {
         return command instanceof DialogCommand.Start start
-                && situation.scripts().named(start.script()).stream()
-                        .anyMatch(script -> script.head().events().contains(event));
+                && situation.isScript(start.script(), script -> script.isForEvent(event));
     }
 }

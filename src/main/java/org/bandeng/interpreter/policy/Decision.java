@@ -1,11 +1,15 @@
 package org.bandeng.interpreter.policy;
 
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.command.Command;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.FollowUpCommand;
-import org.bandeng.interpreter.command.GeneralCommand;
+import org.jspecify.annotations.Nullable;
 
 /** What {@link CommandPolicy} makes of a message's readings. */
 public sealed interface Decision {
@@ -13,9 +17,60 @@ public sealed interface Decision {
     /** Returns the commands that run at once, in order. */
     List<Command> commands();
 
+    static Decision of(Command... commands) {
+        return new Execute(List.of(commands));
+    }
+
     /** Returns whether the handler of the first command may find that it does not apply. */
     default boolean mayDecline() {
-        return !commands().isEmpty() && commands().get(0) instanceof GeneralCommand general && general.mayDecline();
+        return !commands().isEmpty() && commands().get(0).mayDecline();
+    }
+
+    default boolean any(Predicate<Command> sort) {
+        return commands().stream().anyMatch(sort);
+    }
+
+    default boolean all(Predicate<Command> sort) {
+        return commands().stream().allMatch(sort);
+    }
+
+    /** Returns whether a command has one of the types. */
+    default boolean has(Class<?>... types) {
+        return any(command -> command.is(types));
+    }
+
+    default <T> Stream<T> each(Class<T> type) {
+        return commands().stream().filter(type::isInstance).map(type::cast);
+    }
+
+    /** Returns its command, if it has just one; otherwise null, which is an instance of nothing. */
+    default @Nullable Command only() {
+        return commands().size() == 1 ? commands().get(0) : null;
+    }
+
+    /** Returns the decision as it would be if its ticket were clear. */
+    default Decision meant() {
+        return this instanceof Clarify which ? of(which.command()) : this;
+    }
+
+    /** Returns the tickets of its commands. */
+    default Stream<KnownTicket> named() {
+        return each(FollowUpCommand.class).map(FollowUpCommand::ticket);
+    }
+
+    default boolean asks(Confirmation.Kind... kinds) {
+        return this instanceof Confirm confirm
+                && List.of(kinds).contains(confirm.question().kind());
+    }
+
+    /** Replaces each command that runs at once by any number of others, and keeps the question. */
+    default Decision flatMap(Function<Command, Stream<? extends Command>> change) {
+        return withCommands(
+                commands().stream().<Command>flatMap(change).distinct().toList());
+    }
+
+    default Decision map(UnaryOperator<Command> change) {
+        return flatMap(command -> Stream.of(change.apply(command)));
     }
 
     /** Replaces the commands that run at once, and keeps a confirmation. Without new ones, the question which ticket is meant stays. */
@@ -31,10 +86,6 @@ public sealed interface Decision {
 
         public Execute {
             commands = List.copyOf(commands);
-        }
-
-        static Execute of(Command command) {
-            return new Execute(List.of(command));
         }
     }
 

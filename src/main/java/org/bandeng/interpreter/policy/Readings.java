@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.reading.Interpretation;
 
 /**
  * The interpretations of one message.
@@ -38,7 +39,22 @@ record Readings(List<Interpretation> all) {
                         .allMatch(command -> command instanceof FollowUpCommand about
                                 && !about.ticket().equals(named)));
         double left = Math.max(1 - (total() - kept.total()), Double.MIN_NORMAL);
-        return kept.all.isEmpty() || all.get(0).isExact() ? this : kept.scaledBy(left);
+        return kept.all.isEmpty() || kept.all.size() == all.size() || all.get(0).isExact() ? this : kept.scaledBy(left);
+    }
+
+    /** Puts the best of some of the readings first. */
+    @SuppressWarnings("ReferenceEquality") // Comparing readings would build their commands.
+    Readings preferring(Readings some) {
+        Interpretation chosen = some.best().orElse(null);
+        return chosen == null || chosen == all.get(0)
+                ? this
+                : new Readings(Stream.concat(Stream.of(chosen), all.stream().filter(each -> each != chosen))
+                        .toList());
+    }
+
+    /** Returns whether an exact reading surely applies. */
+    boolean isSettled() {
+        return all.stream().takeWhile(Interpretation::isExact).anyMatch(reading -> !reading.mayDecline());
     }
 
     private Readings scaledBy(double left) {
@@ -49,7 +65,7 @@ record Readings(List<Interpretation> all) {
 
     /** Returns the probability that the message holds a command of one of these types. */
     double probabilityOf(Class<?>... types) {
-        return probabilityOf(command -> Stream.of(types).anyMatch(type -> type.isInstance(command)));
+        return probabilityOf(command -> command.is(types));
     }
 
     double probabilityOf(Predicate<Command> wanted) {
@@ -57,6 +73,14 @@ record Readings(List<Interpretation> all) {
                 .filter(reading -> reading.commands().stream().anyMatch(wanted))
                 .mapToDouble(Interpretation::probability)
                 .sum();
+    }
+
+    double probabilityOf(Verb verb) {
+        return labelled(label -> label.verb() == verb).total();
+    }
+
+    double ofReport() {
+        return labelled(Label::isReport).total();
     }
 
     /** Returns the readings that have such a label. */

@@ -2,74 +2,65 @@ package org.bandeng.interpreter.policy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Answer;
-import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
-import org.bandeng.dialog.Subjects;
-import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.TextSlot;
 import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Likeness;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
-import org.bandeng.nlu.PlainText;
-import org.bandeng.nlu.TextVectorizer;
 
 /** Takes a report for the sender's open ticket of the same category and place, unless the things differ. */
-record RepeatedReports(Situation situation, Message message, ProblemReader problems) {
+record RepeatedReports(Turn turn, Situation situation, Clause said) {
 
-    /** From this similarity on, two reports that share no subject or keyword of their script are about one thing. */
-    private static final double SAME_THING = 0.3;
-
-    /** Returns urging if the message repeats the words of an open ticket. */
-    Optional<Decision> sentTwice() {
-        Input.Words words = message.words();
-        boolean named = words.analysis().place().named();
-        if (situation.dialogQuestion().isPresent() || situation.sender().withStaff()) {
-            return Optional.empty();
-        }
-        // Without a place, the same words on another day may be about another building.
-        return tickets()
-                .filter(ticket -> named || ticket.isToldWithin(CommandPolicy.ONE_TALK))
-                .filter(ticket -> isRepeated(words.text(), ticket))
-                .filter(ticket -> !named || isAt(ticket, words.analysis().place()) || isVerbatim(words.text(), ticket))
-                .findFirst()
-                .map(ticket -> Decision.Execute.of(new FollowUpCommand.Urge(ticket, words)));
+    RepeatedReports(Turn turn) {
+        this(turn, turn.situation(), turn.said());
     }
 
-    List<Command> applyTo(List<Command> commands) {
-        return commands.stream()
-                .flatMap(command -> command instanceof DialogCommand.Start start
-                        ? withoutRepeats(start)
-                        : command instanceof DialogCommand.Answer answer
-                                ? afterAnswer(answer).map(this::withPriority).orElseGet(() -> Stream.of(command))
-                                : Stream.of(command))
-                .toList();
+    Decision apply() {
+        return sentTwice()
+                .map(ticket -> Decision.of(new FollowUpCommand.Urge(ticket, said.words())))
+                .orElseGet(() -> turn.decision()
+                        .flatMap(command -> command instanceof DialogCommand.Start start
+                                ? withoutRepeats(start)
+                                : command instanceof DialogCommand.Answer answer
+                                        ? afterAnswer(answer)
+                                        : Stream.of(command)));
+    }
+
+    /** Without a place, the same words on another day may be about another building. */
+    private Optional<KnownTicket> sentTwice() {
+        PlaceMatch place = said.place();
+        return tickets()
+                .filter(ticket -> !turn.isExact()
+                        && !turn.isAsked()
+                        && !turn.withStaff()
+                        && new Likeness(said, ticket).isRepeated())
+                .filter(ticket -> place.named()
+                        ? (place.isOne() && isAt(ticket, place.one().answer()))
+                                || new Likeness(said, ticket).isVerbatim()
+                        : ticket.isInTalk())
+                .findFirst();
     }
 
     private Stream<Command> withoutRepeats(DialogCommand.Start start) {
         List<Command> commands = new ArrayList<>();
         List<Input.Words> fresh = new ArrayList<>();
-        for (Input.Words request : ReportParts.requestsOf(start)) {
+        for (Input.Words request : start.requests()) {
             situation
                     .scripts()
-                    .named(request.analysis().script())
-                    .flatMap(script -> placeOf(request, script)
-                            .flatMap(place -> sameTicket(script, place, request.text()))
-                            .or(() -> currentTicket(script, request)))
+                    .named(request.script())
+                    .flatMap(script -> ticketOf(request, script))
                     .ifPresentOrElse(
                             ticket -> commands.add(
                                     start.replaces() && commands.isEmpty()
@@ -81,92 +72,85 @@ record RepeatedReports(Situation situation, Message message, ProblemReader probl
             return Stream.of(start);
         }
         return Stream.concat(
-                commands.stream(), fresh.isEmpty() ? Stream.empty() : Stream.of(ReportParts.startOf(fresh, false)));
+                commands.stream(), fresh.isEmpty() ? Stream.empty() : Stream.of(DialogCommand.Start.of(fresh, false)));
     }
 
-    private static Command about(KnownTicket ticket, Input.Words words) {
-        if (isRepeated(words.text(), ticket)) {
-            return new FollowUpCommand.Urge(ticket, words);
-        }
-        if (words.analysis().today() && NewMatter.isShort(words.text())) {
-            return new FollowUpCommand.RaisePriority(ticket, words);
-        }
-        return ticket.isToldWithin(CommandPolicy.ONE_TALK)
-                ? FollowUpCommand.Comment.plain(ticket, words)
-                : new FollowUpCommand.Urge(ticket, words);
-    }
-
-    /** Returns the place that the script would register the report at without asking. */
-    private Optional<Answer> placeOf(Input.Words request, Script script) {
-        PlaceMatch place = request.analysis().place();
+    /** Words without a place are about the stored home, or go on with the ticket that the talk is about. */
+    private Optional<KnownTicket> ticketOf(Input.Words request, Script script) {
+        PlaceMatch place = request.place();
+        Clause words = said.read(request);
         if (place.named()) {
-            return place.isOne() ? Optional.of(place.one().answer()) : Optional.empty();
+            return place.isOne() ? sameTicket(script, place.one().answer(), words) : Optional.empty();
         }
-        return Optional.ofNullable(message.reader().home())
-                .filter(any -> script.questions()
-                        .anyMatch(question -> question.kind() instanceof PlaceSlot slot && slot.home()))
-                .map(home -> home.candidate().answer());
+        return Optional.ofNullable(turn.message().reader().home())
+                .filter(any -> script.takesHome())
+                .flatMap(home -> sameTicket(script, home.candidate().answer(), words))
+                .or(() -> tickets()
+                        .filter(ticket -> ticket.isInTalk()
+                                && ticket.script().equals(script.name())
+                                && new Likeness(words, ticket).isSameThing(script))
+                        .findFirst());
     }
 
-    /** The answer to the question for the place can show that the report has its ticket. */
-    private Optional<FollowUpCommand.SameProblem> afterAnswer(DialogCommand.Answer answer) {
+    private Command about(KnownTicket ticket, Input.Words request) {
+        Clause words = said.read(request);
+        boolean repeated = new Likeness(words, ticket).isRepeated();
+        if (!repeated && request.today() && words.isShort()) {
+            return new FollowUpCommand.RaisePriority(ticket, request);
+        }
+        return !repeated && ticket.isInTalk()
+                ? FollowUpCommand.Comment.plain(ticket, request)
+                : new FollowUpCommand.Urge(ticket, request);
+    }
+
+    /** The answer to the question for the place can show that the report has its ticket. One that cannot wait raises that. */
+    private Stream<Command> afterAnswer(DialogCommand.Answer answer) {
         OpenQuestion.OfDialog asked = situation.dialogQuestion().orElse(null);
         if (asked == null
                 || !situation.isTakingReport()
-                || !(asked.slot() instanceof PlaceSlot)
+                || !asked.isForPlace()
+                || tickets().noneMatch(ticket -> ticket.script().equals(asked.script()))
                 || !(asked.slot().parse(answer.words(), asked.context()) instanceof SlotMatch.Filled filled)) {
-            return Optional.empty();
+            return Stream.of(answer);
         }
-        Input.Words all =
-                answer.words().withText(saidSoFar(asked) + "，" + answer.words().text());
+        Clause all = saidSoFar().and(said.read(answer.words()));
+        Input.Words words = answer.words().withText(all.text());
+        DialogFrame report = situation.dialog().top();
         return situation
                 .askingScript()
-                .flatMap(script -> sameTicket(script, filled.answer(), all.text()))
-                .map(ticket -> new FollowUpCommand.SameProblem(ticket, all));
+                .flatMap(script -> sameTicket(script, filled.answer(), all))
+                .map(ticket -> Stream.<Command>of(
+                                new FollowUpCommand.SameProblem(ticket, words),
+                                new FollowUpCommand.RaisePriority(ticket, words))
+                        .limit(report != null && report.opening().today() ? 2 : 1))
+                .orElseGet(() -> Stream.of(answer));
     }
 
     /** After a vague opening, the problem stands in an answer. */
-    private String saidSoFar(OpenQuestion.OfDialog asked) {
+    private Clause saidSoFar() {
         DialogFrame report = situation.dialog().top();
-        Map<String, Answer> answers = report == null ? Map.of() : report.answers();
-        Stream<String> details = situation.askingScript().stream()
+        Clause opening = said.read(situation.opening());
+        return situation.askingScript().stream()
                 .flatMap(Script::questions)
                 .filter(question -> question.kind() instanceof TextSlot)
-                .flatMap(question -> Stream.ofNullable(answers.get(question.slot())))
-                .map(Answer::text)
-                .filter(detail -> !asked.opening().contains(detail));
-        return Stream.concat(Stream.of(asked.opening()), details).collect(Collectors.joining("，"));
+                .flatMap(question -> Stream.ofNullable(
+                        report == null ? null : report.answers().get(question.slot())))
+                .filter(detail -> !opening.contains(detail.text()))
+                .map(detail -> said.read(detail.text()))
+                .reduce(opening, Clause::and);
     }
 
-    /** A report that cannot wait raises the ticket that takes its place. */
-    private Stream<Command> withPriority(FollowUpCommand.SameProblem same) {
-        DialogFrame report = situation.dialog().top();
-        return report != null && report.opening().analysis().today()
-                ? Stream.of(same, new FollowUpCommand.RaisePriority(same.ticket(), same.words()))
-                : Stream.of(same);
-    }
-
-    private Optional<KnownTicket> sameTicket(Script script, Answer place, String words) {
+    private Optional<KnownTicket> sameTicket(Script script, Answer place, Clause words) {
         return tickets()
                 .filter(ticket -> ticket.script().equals(script.name()) && isAt(ticket, place))
-                .filter(ticket -> isRepeated(words, ticket) || isSameThing(script, words, ticket))
-                .findFirst();
-    }
-
-    /** Words without a place go on with the ticket that the talk is about, if they are about the same thing. */
-    private Optional<KnownTicket> currentTicket(Script script, Input.Words request) {
-        return tickets()
-                .filter(ticket -> !request.analysis().place().named() && ticket.isToldWithin(CommandPolicy.ONE_TALK))
-                .filter(ticket -> ticket.script().equals(script.name()) && isSameThing(script, request.text(), ticket))
+                .map(ticket -> new Likeness(words, ticket))
+                .filter(likeness -> likeness.isRepeated() || likeness.isSameThing(script))
+                .map(Likeness::ticket)
                 .findFirst();
     }
 
     private Stream<KnownTicket> tickets() {
-        return situation.ownOpenTickets().stream().filter(ticket -> !ticket.urgent());
-    }
-
-    private static boolean isAt(KnownTicket ticket, PlaceMatch place) {
-        return place.isOne() && isAt(ticket, place.one().answer());
+        return situation.ordinaryTickets().stream();
     }
 
     /** Two floors or two flats of one unit are two places. */
@@ -174,57 +158,5 @@ record RepeatedReports(Situation situation, Message message, ProblemReader probl
         String id =
                 ticket.placeId() == null ? "" : String.valueOf(ticket.placeId().value());
         return id.equals(place.value()) && !ticket.place().isEmpty() && ticket.isAt(place.text());
-    }
-
-    private static boolean isVerbatim(String words, KnownTicket ticket) {
-        return AnswerPatterns.normalize(words).equals(AnswerPatterns.normalize(ticket.words()));
-    }
-
-    /** The first report may have got its address only as an answer. */
-    private static boolean isRepeated(String words, KnownTicket ticket) {
-        String plain = PlainText.withoutAddress(words);
-        return !plain.isEmpty() && plain.equals(PlainText.withoutAddress(ticket.words()));
-    }
-
-    private boolean isSameThing(Script script, String words, KnownTicket ticket) {
-        String now = PlainText.withoutAddress(words);
-        String before = PlainText.withoutAddress(ticket.words());
-        Set<String> subjects = script.head().subjects().namedIn(now);
-        Set<String> earlier = script.head().subjects().namedIn(before);
-        boolean differ = problems.wordsOf("another").anyMatch(word -> now.contains(word) && !before.contains(word))
-                || problems.has("not-same", now)
-                || Subjects.differ(numbersIn(words), numbersIn(ticket.words()))
-                || (!earlier.isEmpty() && !earlier.containsAll(subjects));
-        if (differ) {
-            return false;
-        }
-        if (!subjects.isEmpty() && !earlier.isEmpty()) {
-            return true;
-        }
-        TextVectorizer vectorizer = message.reader().understanding().vectorizer();
-        return script.head().about().stream()
-                .filter(keyword -> now.contains(keyword) && before.contains(keyword))
-                .findFirst()
-                .map(keyword -> qualifiesAlike(now.substring(0, now.indexOf(keyword)), before, ticket))
-                .orElseGet(() -> vectorizer
-                                .vector(now, message.analyses())
-                                .similarity(vectorizer.vector(before, message.analyses()))
-                        >= SAME_THING);
-    }
-
-    /** What stands before a keyword says which one is meant: 门口的灯 is not 楼道灯, but a bare 灯 is. */
-    private static boolean qualifiesAlike(String qualifier, String before, KnownTicket ticket) {
-        List<String> pairs = IntStream.range(1, qualifier.length())
-                .mapToObj(end -> qualifier.substring(end - 1, end + 1))
-                .filter(pair -> !pair.contains("的") && !ticket.place().contains(pair))
-                .toList();
-        return pairs.isEmpty() || pairs.stream().anyMatch(before::contains);
-    }
-
-    /** Numbers besides the address tell sockets, bays and cars apart. */
-    private static Set<String> numbersIn(String words) {
-        return Stream.of(PlainText.withoutAddress(words).split("[^0-9a-z]+"))
-                .filter(number -> !number.isEmpty())
-                .collect(Collectors.toSet());
     }
 }

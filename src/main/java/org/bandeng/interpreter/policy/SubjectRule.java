@@ -1,85 +1,84 @@
 package org.bandeng.interpreter.policy;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
-import org.bandeng.dialog.slot.PlaceSlot;
-import org.bandeng.dialog.slot.TextSlot;
 import org.bandeng.interpreter.AskedQuestion;
 import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
-import org.bandeng.interpreter.QuestionReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.NewMatter;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.reading.PlaceAnswer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps words with the ticket or the unfinished report that is the {@link Subject}, whatever they were read as, unless there is evidence
- * of a {@link NewMatter}.
+ * Keeps words with the ticket or the unfinished report that is the {@link Subject}, whatever they were read as, unless there is
+ * evidence of a {@link NewMatter}.
  */
-public record SubjectRule(Situation situation, Message message, Readings readings, Subject subject) {
+record SubjectRule(
+        Turn turn,
+        Situation situation,
+        Clause said,
+        @Nullable Subject subject) {
 
     /** From this probability of a new matter on, the reply offers to register the words apart. */
     private static final double MAYBE_OTHER = 0.1;
 
+    private static final int LONGEST_REMARK = 12;
+
     private static final Set<String> ADDING = Set.of("words", "detail", "complain", "question");
 
-    Decision applyTo(Decision decision) {
-        if (subject instanceof Subject.OfFeature || !isAboutAnything()) {
-            return decision;
-        }
-
-        return Optional.of(subject)
-                .filter(Subject.OfTicket.class::isInstance)
-                .flatMap(about -> new SharpenedEnquiry(problems(), ((Subject.OfTicket) about).ticket()).of(decision))
-                .orElseGet(() -> MatterRules.withCommands(decision, this::kept));
+    SubjectRule(Turn turn) {
+        this(turn, turn.situation(), turn.said(), turn.subject());
     }
 
-    /** The bot has asked what the matter is, so the next words are it. */
-    private boolean isAboutAnything() {
-        return !(subject instanceof Subject.OfReport report)
-                || !(report.asked().vague()
+    Decision apply() {
+        Decision guessed = turn.decision();
+        // After the question what the matter is, the next words are it.
+        boolean vague = subject instanceof Subject.OfReport report
+                && (report.asked().vague()
                         || situation.askingScript().filter(Script::isFallback).isPresent());
-    }
-
-    private List<Command> kept(List<Command> guessed) {
-        List<Command> commands = guessed.stream().flatMap(this::kept).distinct().toList();
+        if (subject == null || subject instanceof Subject.OfFeature || vague) {
+            return guessed;
+        }
+        Decision kept = guessed.flatMap(this::kept);
         // One note holds the whole message, so that the ticket has it as it was written.
-        return commands.size() > 1
-                        && guessed.stream().noneMatch(SubjectRule::asks)
-                        && !commands.equals(guessed)
-                        && commands.stream().allMatch(SubjectRule::adds)
-                ? List.of(
-                        commands.stream().anyMatch(SubjectRule::asks)
-                                ? question(message.words())
-                                : note(message.words()))
-                : commands;
+        return kept.commands().size() > 1 && !asks(guessed) && !kept.equals(guessed) && kept.all(SubjectRule::adds)
+                ? guessed.withCommands(List.of(asks(kept) ? question(said.words()) : note(said.words())))
+                : kept;
     }
 
     private Stream<Command> kept(Command command) {
-        if (command instanceof DialogCommand.Start start && situation.startsReport(start) && !start.replaces()) {
+        if (command instanceof DialogCommand.Start start && turn.startsReport(start) && !start.replaces()) {
             return withoutStaying(start);
         }
         if (command instanceof GeneralCommand.Ask ask && staysAsQuestion(ask.question())) {
             return Stream.of(question(ask.question()));
         }
-        if (command instanceof GeneralCommand.SetHome home && !isAddress(home.words())) {
+        // 我是这里的业主 gives no address.
+        if (command instanceof GeneralCommand.SetHome home
+                && (home.words().place().places().isEmpty()
+                        || home.words().place().wide())) {
             return Stream.of(note(home.words()));
         }
-        boolean vague = command instanceof GeneralCommand.Unclear || command instanceof GeneralCommand.Complain;
         return Stream.of(
-                vague && isOwnOpenTalk() && !NewMatter.hasCue(message.text()) ? note(message.words()) : command);
+                command.is(GeneralCommand.Unclear.class, GeneralCommand.Complain.class)
+                                && isOwnOpenTalk()
+                                && !said.announcesMatter()
+                        ? note(said.words())
+                        : command);
     }
 
     private boolean isOwnOpenTalk() {
@@ -90,46 +89,41 @@ public record SubjectRule(Situation situation, Message message, Readings reading
 
     /** Once one part has left the subject, the later ones are no longer next to it. */
     private Stream<Command> withoutStaying(DialogCommand.Start start) {
-        List<Input.Words> requests = ReportParts.requestsOf(start);
-        List<Input.Words> staying = requests.stream().takeWhile(this::stays).toList();
-        if (staying.isEmpty()) {
+        List<Input.Words> requests = start.requests();
+        List<Command> notes =
+                requests.stream().takeWhile(this::stays).map(this::note).toList();
+        if (notes.isEmpty()) {
             return Stream.of(start);
         }
-        List<Command> commands =
-                new ArrayList<>(staying.stream().map(this::note).toList());
-        if (staying.size() < requests.size()) {
-            commands.add(ReportParts.startOf(requests.subList(staying.size(), requests.size()), false));
-        }
-        return commands.stream();
+        List<Input.Words> others = requests.subList(notes.size(), requests.size());
+        return Stream.concat(
+                notes.stream(), others.isEmpty() ? Stream.empty() : Stream.of(DialogCommand.Start.of(others, false)));
     }
 
     private boolean stays(Input.Words request) {
-        double probability = readings.labelled(Label::isReport).total();
-        NewMatter evidence = new NewMatter(problems(), request, probability);
+        double probability = turn.readings().ofReport();
+        Clause words = said.read(request);
+        NewMatter evidence = new NewMatter(words, request, probability);
         if (subject instanceof Subject.OfReport report) {
             OpenQuestion.OfDialog asked = report.asked();
             // The place that the bot has asked for is no other place.
-            String place = asked.slot() instanceof PlaceSlot && !AnswerPatterns.describesProblem(request.text())
-                    ? NewMatter.placeIn(request)
-                    : NewMatter.placeIn(message.words(asked.opening()));
-            return (!place.isEmpty() && place.equals(NewMatter.placeIn(request)) && isBareAnswer(asked, request))
+            String place = NewMatter.placeIn(
+                    asked.isForPlace() && !words.statesFault()
+                            ? request
+                            : said.read(asked.opening()).words());
+            boolean answers = asked.isForPlace() && !words.announcesMatter() && !words.isShort();
+            return (answers && !place.isEmpty() && place.equals(NewMatter.placeIn(request)))
                     || !evidence.leaves(new NewMatter.Earlier(asked.script(), asked.opening(), place, report.ours()));
         }
-        KnownTicket ticket = ticket();
+        KnownTicket ticket = about().ticket();
         // Nobody comes for a note on a finished job, and an enquiry sends nobody.
         boolean unattended = !ticket.isOpen() || ticket.isEnquiry(situation.scripts());
         return !(unattended
-                        && probability >= CommandPolicy.SURE
-                        && !ticket.script().equals(request.analysis().script()))
-                && !(ticket.isFinished() && probability >= CommandPolicy.TO_CHANGE)
+                        && probability >= Thresholds.SURE
+                        && !ticket.script().equals(request.script()))
+                && !(ticket.isFinished() && probability >= Thresholds.TO_CHANGE)
                 && !evidence.leaves(
-                        new NewMatter.Earlier(ticket.script(), ticket.words(), ticket.place(), subject.ours()));
-    }
-
-    private static boolean isBareAnswer(OpenQuestion.OfDialog asked, Input.Words request) {
-        return asked.slot() instanceof PlaceSlot
-                && !NewMatter.hasCue(request.text())
-                && !NewMatter.isShort(request.text());
+                        new NewMatter.Earlier(ticket.script(), ticket.words(), ticket.place(), about().ours()));
     }
 
     /** The FAQ's script answers without an enquiry, and lets the next question go on with this one. */
@@ -139,66 +133,65 @@ public record SubjectRule(Situation situation, Message message, Readings reading
                 && (!about.ticket().isOpen()
                         || (about.ours()
                                 && !about.ticket().isToldWithin(Subject.GAP)
-                                && readings.labelled(label -> label.verb() == Verb.ASK)
-                                                .total()
-                                        >= CommandPolicy.SURE));
+                                && turn.readings().probabilityOf(Verb.ASK) >= Thresholds.SURE));
         return !apart
-                && !NewMatter.hasCue(message.text())
+                && !said.announcesMatter()
                 && situation.asked().isEmpty()
-                && message.reader()
-                        .understanding()
-                        .findFaqEntry(question.text())
-                        .isEmpty();
-    }
-
-    /** 我是这里的业主 gives no address. */
-    private static boolean isAddress(Input.Words words) {
-        return !words.analysis().place().places().isEmpty()
-                && !words.analysis().place().wide();
+                && !said.read(question).hasFaqEntry();
     }
 
     /** Whether it cannot wait is left to the office's list. */
     private Command note(Input.Words guessed) {
-        Input.Words words = guessed.withAnalysis(guessed.analysis().withToday(false));
+        Input.Words words = guessed.forToday(false);
         if (subject instanceof Subject.OfReport report) {
-            boolean answers = report.asked().slot() instanceof PlaceSlot
-                    ? !words.analysis().place().places().isEmpty()
-                    : report.asked().slot() instanceof TextSlot;
-            return answers ? PlaceAnswer.of(situation, message, words) : new DialogCommand.AddDetail(words);
+            boolean answers = report.asked().isForPlace()
+                    ? !words.place().places().isEmpty()
+                    : report.asked().isForText();
+            return answers ? PlaceAnswer.of(situation, turn.message(), words) : new DialogCommand.AddDetail(words);
         }
-        return problems().isAnger(words.text())
-                ? new FollowUpCommand.Complain(ticket(), words)
-                : FollowUpCommand.Comment.plain(ticket(), words);
+        return said.read(words).isAnger()
+                ? new FollowUpCommand.Complain(about().ticket(), words)
+                : FollowUpCommand.Comment.plain(about().ticket(), words);
     }
 
     /** The office's knowledge answers it if it can. */
     private Command question(Input.Words words) {
-        if (!QuestionReader.hasFormOfQuestion(words.text()) && !NewMatter.isShort(words.text())) {
+        if (!said.read(words).isQuestion() && !said.read(words).isShort()) {
             return note(words);
         }
         List<AskedQuestion> asked = List.of(new AskedQuestion(words.text(), AskedQuestion.Topic.GENERAL));
         return subject instanceof Subject.OfReport report
                 ? new GeneralCommand.AnswerQuestions(asked, "", report.asked().script())
-                : new GeneralCommand.AnswerQuestions(asked, ticket().number(), "");
+                : new GeneralCommand.AnswerQuestions(asked, about().ticket().number(), "");
     }
 
     /** Returns whether words that were only added to the subject might be a matter of their own. */
-    boolean mayBeOther(Decision decision) {
-        String text = message.text();
-        ProblemReader problems = problems();
+    boolean mayBeOther() {
         String script =
                 subject instanceof Subject.OfTicket about ? about.ticket().script() : "";
-        Optional<Script> problem = problems.problemIn(text).map(ProblemReader.Problem::script);
-        if (NewMatter.isShort(text) && decision.commands().stream().anyMatch(command -> isTakenUp(command, problem))) {
+        Optional<Script> problem = said.problem().map(Clause.Problem::script);
+        if (said.isShort() && turn.decision().any(command -> isTakenUp(command, problem))) {
             return false;
         }
         boolean otherKind = problem.filter(kind -> !kind.name().equals(script) && !kind.answersQuestions())
                 .isPresent();
-        return readings.labelled(label -> label.isReport() || label.verb() == Verb.ASK)
+        return turn.readings()
+                                .labelled(label -> label.isReport() || label.verb() == Verb.ASK)
                                 .total()
                         >= MAYBE_OTHER
-                || (!(subject instanceof Subject.OfReport)
-                        && (otherKind || (problems.isLengthyMatter(text) && !isCertain())));
+                || (!(subject instanceof Subject.OfReport) && (otherKind || isLengthyMatter()));
+    }
+
+    /** Such words say more than a remark does, and would be a report, a complaint or a question by themselves. */
+    private boolean isLengthyMatter() {
+        return said.length() > LONGEST_REMARK
+                && turn.readings()
+                        .best()
+                        .filter(best -> best.probability() >= NewMatter.CERTAIN)
+                        .isEmpty()
+                && said.probability(
+                                label -> label.isReport() || label.verb() == Verb.ASK || label.verb() == Verb.COMPLAIN)
+                        >= Thresholds.MAYBE_REPORT;
     }
 
     /** A question about the job has got its answer, and the ticket's own problem has urged or raised it. */
@@ -215,29 +208,7 @@ public record SubjectRule(Situation situation, Message message, Readings reading
                         .allMatch(kind -> kind.name().equals(about.ticket().script()));
     }
 
-    private boolean isCertain() {
-        return readings.best()
-                .filter(best -> best.probability() >= NewMatter.CERTAIN)
-                .isPresent();
-    }
-
-    /** Returns whether a decision only adds the words to their subject. */
-    public static boolean onlyAdds(Decision decision) {
-        return decision instanceof Decision.Execute
-                && decision.commands().stream().allMatch(SubjectRule::adds);
-    }
-
-    /** Returns whether a decision leaves the words with their subject, also if it urges, raises or answers something for them. */
-    public static boolean keepsWords(Decision decision) {
-        return decision instanceof Decision.Execute
-                && decision.commands().stream()
-                        .allMatch(command -> adds(command)
-                                || command instanceof FollowUpCommand.Urge
-                                || command instanceof FollowUpCommand.RaisePriority
-                                || command instanceof FollowUpCommand.AskAbout);
-    }
-
-    private static boolean adds(Command command) {
+    static boolean adds(Command command) {
         return (command instanceof FollowUpCommand about
                         && (about instanceof FollowUpCommand.Comment
                                 || !about.reply().equals("words"))
@@ -245,18 +216,14 @@ public record SubjectRule(Situation situation, Message message, Readings reading
                 || command instanceof DialogCommand.AddDetail
                 || (command instanceof GeneralCommand.AnswerQuestions asked
                         && (asked.withReport() || !asked.ticket().isEmpty()))
-                || FeatureSubject.isNote(command);
+                || (command instanceof GeneralCommand.Feature feature && feature.takesNote());
     }
 
-    private static boolean asks(Command command) {
-        return command instanceof GeneralCommand.AnswerQuestions || command instanceof FollowUpCommand.AskAbout;
+    private static boolean asks(Decision decision) {
+        return decision.has(GeneralCommand.AnswerQuestions.class, FollowUpCommand.AskAbout.class);
     }
 
-    private KnownTicket ticket() {
-        return ((Subject.OfTicket) subject).ticket();
-    }
-
-    private ProblemReader problems() {
-        return new ProblemReader(situation, message);
+    private Subject.OfTicket about() {
+        return (Subject.OfTicket) Objects.requireNonNull(subject);
     }
 }

@@ -1,4 +1,4 @@
-/** Decides whether guessed commands run, need a confirmation or are replaced. The thresholds are here. */
+/** Decides what runs, by the list in {@code Rule}. A rule reads the records of {@code clause}, never a text. */
 @NamedInterface("policy")
 @NullMarked
 package org.bandeng.interpreter.policy;

@@ -13,7 +13,7 @@ import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.policy.OutageOffer;
+import org.bandeng.interpreter.reading.OutageOffer;
 import org.bandeng.notification.Notice;
 import org.bandeng.outage.Outage;
 import org.bandeng.outage.OutageNotices;
@@ -39,7 +39,8 @@ public class OutageCommands implements ChatFeature {
     private final Clock clock;
 
     private record Enquiry(Utility utility, Candidate named) {
-        @Nullable PlaceId place() {
+        @Nullable
+        PlaceId place() {
             return idOf(named);
         }
     }

@@ -24,7 +24,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.learned.LabelledTurn;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.studio.StoryFile;

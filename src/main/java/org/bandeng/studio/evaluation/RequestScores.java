@@ -11,8 +11,8 @@ import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.publishing.DialogRelease;
 
 /** Measures how well messages are split into requests. Messages with one request and with several are scored separately. */
@@ -53,7 +53,7 @@ final class RequestScores {
     private static List<String> requests(Map<String, String> row, DialogRelease release, PlaceDirectory directory) {
         MessageReader reader = new MessageReader(release.understanding(), directory, null, DetailScores.now(row));
         Situation situation = TurnSituation.NONE.toSituation(release.scripts(), release.notices(), reader);
-        Message message = reader.read(row.getOrDefault("text", ""), "", release.scripts(), situation.dialog());
+        Message message = Message.read(reader, row.getOrDefault("text", ""), "", release.scripts(), situation.dialog());
         List<String> scripts = LearnedInterpreter.shipped().read(situation, message).stream()
                 .limit(1)
                 .flatMap(best -> best.commands().stream())

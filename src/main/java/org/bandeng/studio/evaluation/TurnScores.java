@@ -13,8 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.conversation.Plan;
 import org.bandeng.conversation.correction.CommandSummary;
-import org.bandeng.interpreter.ExactCommands;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.OpenQuestion;
@@ -27,9 +25,12 @@ import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.LabelledTurn;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
+import org.bandeng.interpreter.learned.Labeller;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.ExactCommands;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
 
@@ -60,10 +61,10 @@ public final class TurnScores {
             MessageReader reader = turn.situation().reader(anonymous).forOneTurn();
             Situation situation =
                     reader.mask(turn.situation().toSituation(release.scripts(), release.notices(), reader));
-            Message message = reader.read(turn.message(), "", release.scripts(), situation.dialog());
-            List<Label> best = interpreter.labels(situation, message, 0.002).stream()
+            Message message = Message.read(reader, turn.message(), "", release.scripts(), situation.dialog());
+            List<Label> best = interpreter.labeller().labels(situation, message, 0.002).stream()
                     .findFirst()
-                    .map(LearnedInterpreter.Reading::labels)
+                    .map(Labeller.Reading::labels)
                     .orElse(List.of());
             Decision decision = decision(situation, message, interpreter);
             Set<String> decided = meanings(

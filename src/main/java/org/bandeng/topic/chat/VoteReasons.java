@@ -2,7 +2,7 @@ package org.bandeng.topic.chat;
 
 import java.util.regex.Pattern;
 import org.bandeng.dialog.AnswerPatterns;
-import org.bandeng.interpreter.OptionReader;
+import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.nlu.privacy.PersonalData;
 
 /** Decides which words of a voter are a reason, and whether it can be published. */
@@ -41,6 +41,6 @@ final class VoteReasons {
     static boolean standsAlone(String words) {
         return isReason(words)
                 && AnswerPatterns.normalize(words).length() >= SHORTEST_ALONE
-                && !OptionReader.isQuestion(words);
+                && !QuestionForms.isQuestion(words);
     }
 }

@@ -106,7 +106,7 @@ public record CommandModelTrainer(Scripts scripts, NotificationTexts texts, Mess
     private Optional<Example> example(LabelledTurn turn, List<Label> kinds) {
         MessageReader own = turn.situation().reader(reader).forOneTurn();
         Situation situation = own.mask(turn.situation().toSituation(scripts, texts, own));
-        Message message = own.read(turn.message(), "", scripts, situation.dialog());
+        Message message = Message.read(own, turn.message(), "", scripts, situation.dialog());
         Lattice lattice = Lattice.of(situation, message, kinds);
         List<Distribution.Path> right = turn.readings().stream()
                 .flatMap(reading -> IntStream.range(0, lattice.splits().size())

@@ -10,7 +10,6 @@ import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.interpreter.Interpreter;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
@@ -53,8 +52,8 @@ class LlmInterpreterIT {
                         "--bandeng.llm.rest=0s"));
         // The first message waits for the examples, and its reply would be pushed.
         OfflineTurn first = OfflineTurn.of("{}", MUMBLED);
-        program.bean(Interpreter.class)
-                .interpret(first.situation(), first.message())
+        program.bean(ModelInterpreter.class)
+                .interpret(first.situation(), first.message(), "")
                 .block();
     }
 

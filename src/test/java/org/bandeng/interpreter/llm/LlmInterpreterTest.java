@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.bandeng.interpreter.Interpretation;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.command.Command;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -6,15 +6,15 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.function.Function;
 import org.bandeng.directory.importer.FileDirectory;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.learned.LabelledTurn;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.publishing.DialogRelease;
 import reactor.core.publisher.Mono;
 
@@ -28,7 +28,7 @@ record OfflineTurn(Situation situation, Message message) {
     static OfflineTurn of(TurnSituation around, String text) {
         MessageReader reader = around.reader(READER);
         Situation situation = around.toSituation(RELEASE.scripts(), RELEASE.notices(), reader);
-        return new OfflineTurn(situation, reader.read(text, "", RELEASE.scripts(), situation.dialog()));
+        return new OfflineTurn(situation, Message.read(reader, text, "", RELEASE.scripts(), situation.dialog()));
     }
 
     /** Takes the situation as in a labelled turn, with single quotes. */
@@ -61,7 +61,7 @@ record OfflineTurn(Situation situation, Message message) {
     }
 
     List<Interpretation> read(LlmInterpreter interpreter) {
-        return interpreter.interpret(situation, message).block();
+        return interpreter.interpret(situation, message, "").block();
     }
 
     List<Interpretation> learned() {

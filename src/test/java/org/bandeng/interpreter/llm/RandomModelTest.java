@@ -10,14 +10,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.bandeng.interpreter.Interpretation;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.command.Command;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.learned.LabelledTurn;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.Interpretation;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 

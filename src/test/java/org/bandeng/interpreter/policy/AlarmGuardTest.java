@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.directory.importer.FileDirectory;
-import org.bandeng.interpreter.CommandBuilder;
-import org.bandeng.interpreter.ExactConfirmation;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.LabelledTurn;
+import org.bandeng.interpreter.reading.CommandBuilder;
+import org.bandeng.interpreter.reading.ExactConfirmation;
 import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +78,7 @@ class AlarmGuardTest {
     @CsvSource({"4, false", "怎么还没人来，催一下, false", "快打119, false", "119打了没人接, false", "119打了, true"})
     void onlyTheWordsStateACall(String words, boolean called) {
         Situation situation = emergency("water", "水管爆了");
-        Message message = READER.read(words, "", RELEASE.scripts(), situation.dialog());
+        Message message = Message.read(READER, words, "", RELEASE.scripts(), situation.dialog());
         Label guess = new Label(Verb.UPDATE_EMERGENCY, "called", "", words);
 
         assertThat(new CommandBuilder(situation, message)
@@ -136,7 +136,7 @@ class AlarmGuardTest {
     }
 
     private static List<Decision> decisions(Situation situation, String words) {
-        Message message = READER.read(words, "", RELEASE.scripts(), situation.dialog());
+        Message message = Message.read(READER, words, "", RELEASE.scripts(), situation.dialog());
         return Stream.of(GUESSES.split(" "))
                 .map(name -> (name + ":").split(":", -1))
                 .flatMap(name ->

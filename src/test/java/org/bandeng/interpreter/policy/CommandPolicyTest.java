@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bandeng.directory.importer.FileDirectory;
-import org.bandeng.interpreter.CommandBuilder;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
@@ -19,6 +17,8 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.LabelledTurn;
+import org.bandeng.interpreter.reading.CommandBuilder;
+import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,7 +94,7 @@ class CommandPolicyTest {
         Situation known = LabelledTurn.parse(line.replace('\'', '"'))
                 .situation()
                 .toSituation(RELEASE.scripts(), RELEASE.notices(), READER);
-        Message message = READER.read(text, "", RELEASE.scripts(), known.dialog());
+        Message message = Message.read(READER, text, "", RELEASE.scripts(), known.dialog());
         List<Interpretation> guesses = Stream.of(readings.split("; "))
                 .map(reading -> reading.split(" "))
                 .map(parts -> new CommandBuilder(known, message)

@@ -2,12 +2,12 @@ package org.bandeng.interpreter.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.bandeng.interpreter.AnswerBuilder;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.ForcedReadings;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
-import org.bandeng.interpreter.learned.LearnedInterpreter;
+import org.bandeng.interpreter.reading.AnswerBuilder;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

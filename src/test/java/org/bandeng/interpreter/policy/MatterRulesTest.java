@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
-import org.bandeng.interpreter.CommandBuilder;
 import org.bandeng.interpreter.ForcedReadings;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.reading.CommandBuilder;
+import org.bandeng.interpreter.reading.Interpretation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -290,9 +290,8 @@ class MatterRulesTest {
 
     static List<Input.Words> requests(Decision decision) {
         return decision.commands().stream()
-                .flatMap(command -> command instanceof DialogCommand.Start start
-                        ? ReportParts.requestsOf(start).stream()
-                        : Stream.empty())
+                .flatMap(command ->
+                        command instanceof DialogCommand.Start start ? start.requests().stream() : Stream.empty())
                 .toList();
     }
 

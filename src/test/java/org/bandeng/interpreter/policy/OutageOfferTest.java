@@ -6,12 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import org.bandeng.community.Utility;
 import org.bandeng.dialog.Candidate;
-import org.bandeng.interpreter.ExactCommands;
 import org.bandeng.interpreter.ForcedReadings;
-import org.bandeng.interpreter.Interpretation;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.reading.ExactCommands;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.OutageOffer;
 import org.bandeng.notification.ChatQuestion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ class OutageOfferTest {
         return (DialogCommand.Start) new CommandPolicy(situation, turn.message(), exact)
                 .decideInOrder()
                 .get(0)
+                .decision()
                 .commands()
                 .get(0);
     }

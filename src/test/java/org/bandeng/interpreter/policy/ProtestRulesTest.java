@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bandeng.interpreter.policy.TodayRulesTest.ticket;
 
 import java.util.List;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.ForcedReadings;
-import org.bandeng.interpreter.ReportBuilder;
-import org.bandeng.interpreter.command.Confirmation;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.reading.ReportBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,8 +59,7 @@ class ProtestRulesTest {
 
         assertThat(turn.readings())
                 .map(reading -> new Decision.Execute(reading.commands()))
-                .allSatisfy(
-                        decision -> assertThat(rules(turn).applyTo(decision)).isEqualTo(decision));
+                .allSatisfy(decision -> assertThat(applied(turn, decision)).isEqualTo(decision));
     }
 
     @ParameterizedTest
@@ -70,30 +69,31 @@ class ProtestRulesTest {
 
         assertThat(turn.readings())
                 .map(reading -> new Decision.Execute(reading.commands()))
-                .allSatisfy(
-                        decision -> assertThat(rules(turn).applyTo(decision)).isEqualTo(decision));
+                .allSatisfy(decision -> assertThat(applied(turn, decision)).isEqualTo(decision));
     }
 
     @Test
     void anotherPressingProblemStaysAReport() {
         ForcedReadings turn = ForcedReadings.of(LAMP, "7号楼的电梯也停了 今天必须来人");
-        Decision report = Decision.Execute.of(new ReportBuilder(turn.situation(), turn.message())
+        Decision report = Decision.of(new ReportBuilder(turn.situation(), turn.message())
                 .report(turn.message().words()));
 
-        assertThat(rules(turn).applyTo(report)).isEqualTo(report);
+        assertThat(applied(turn, report)).isEqualTo(report);
     }
 
     @Test
     void protestKeepsTheQuestionAboutThePlace() {
         Confirmation question = Confirmation.of(Confirmation.Kind.RELOCATE, List.of("t1"), "5号楼1单元");
 
-        assertThat(rules(ForcedReadings.of(LAMP, "5号楼1单元 今天必须来人")).applyTo(new Decision.Confirm(List.of(), question)))
+        assertThat(applied(ForcedReadings.of(LAMP, "5号楼1单元 今天必须来人"), new Decision.Confirm(List.of(), question)))
                 .matches(ProtestRulesTest::raisesOrAsks)
                 .hasFieldOrPropertyWithValue("question", question);
     }
 
-    private static ProtestRules rules(ForcedReadings turn) {
-        return new ProtestRules(turn.situation(), turn.message());
+    private static Decision applied(ForcedReadings turn, Decision decision) {
+        return Rule.PROTEST
+                .applyTo(Turn.of(turn.situation(), turn.message(), List.of()).withDecision(decision))
+                .decision();
     }
 
     private static boolean raisesOrAsks(Decision decision) {

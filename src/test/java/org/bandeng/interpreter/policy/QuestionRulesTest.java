@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 import org.bandeng.interpreter.AskedQuestion;
 import org.bandeng.interpreter.AskedQuestion.Topic;
 import org.bandeng.interpreter.ForcedReadings;
-import org.bandeng.interpreter.QuestionReader;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.QuestionReader;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -130,7 +131,7 @@ class QuestionRulesTest {
 
     private static List<AskedQuestion> questionsIn(String text) {
         ForcedReadings forced = ForcedReadings.of("", text);
-        return new QuestionReader(forced.situation(), forced.message()).read();
+        return new QuestionReader(forced.situation(), Clause.of(forced.situation(), forced.message())).read();
     }
 
     private static boolean answers(Command command) {

@@ -102,7 +102,7 @@ class RemarkOrMatterTest {
         assertThat(forced(words, ticket("t1", "parking", "车位被占了", "1m")).outcomes())
                 .filteredOn(outcome -> outcome.guess().matches("(Urge|Comment|Complain|RaisePriority) t1"))
                 .isNotEmpty()
-                .allMatch(outcome -> outcome.decision().commands().contains(AngryWords.DISSUASION));
+                .allMatch(outcome -> outcome.decision().commands().contains(ToneRules.DISSUASION));
     }
 
     private static Stream<Command> commands(ForcedReadings forced) {

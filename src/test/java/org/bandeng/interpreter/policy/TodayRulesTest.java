@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.ForcedReadings;
-import org.bandeng.interpreter.ReportBuilder;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.reading.ReportBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +54,7 @@ public class TodayRulesTest {
             Command start =
                     new DialogCommand.Start(words.withAnalysis(words.analysis().withScript(script.name())), false);
 
-            Decision decision = rules(turn).applyTo(Decision.Execute.of(start));
+            Decision decision = applied(turn, Decision.of(start));
 
             assertThat(report(decision.commands().get(0))).singleElement().matches(marked -> marked.analysis()
                     .today());
@@ -87,10 +87,10 @@ public class TodayRulesTest {
     @ValueSource(strings = {"是三楼拐角那一盏", "晚上挺黑的 老人看不清", "好几天了 麻烦快点", "就在电梯口旁边"})
     void everydayDetailRaisesNothing(String detail) {
         ForcedReadings turn = ForcedReadings.of(ticket("lighting", "楼道灯坏了", "'told':'1m'"), detail);
-        Decision noted = Decision.Execute.of(FollowUpCommand.Comment.plain(
+        Decision noted = Decision.of(FollowUpCommand.Comment.plain(
                 turn.situation().tickets().get(0), turn.message().words()));
 
-        assertThat(rules(turn).applyTo(noted)).isEqualTo(noted);
+        assertThat(applied(turn, noted)).isEqualTo(noted);
     }
 
     @ParameterizedTest
@@ -100,8 +100,7 @@ public class TodayRulesTest {
 
         assertThat(turn.readings())
                 .map(reading -> new Decision.Execute(reading.commands()))
-                .allSatisfy(
-                        decision -> assertThat(rules(turn).applyTo(decision)).isEqualTo(decision));
+                .allSatisfy(decision -> assertThat(applied(turn, decision)).isEqualTo(decision));
     }
 
     @Test
@@ -115,8 +114,7 @@ public class TodayRulesTest {
                         new DialogCommand.AddDetail(words),
                         new DialogCommand.Skip(words),
                         new DialogCommand.RepeatQuestion(words)))
-                .map(command ->
-                        rules(turn).applyTo(Decision.Execute.of(command)).commands())
+                .map(command -> applied(turn, Decision.of(command)).commands())
                 .allSatisfy(commands -> assertThat(commands.toString()).contains("today=true"));
     }
 
@@ -132,7 +130,7 @@ public class TodayRulesTest {
         Command report = new ReportBuilder(turn.situation(), turn.message())
                 .report(turn.message().words());
 
-        assertThat(String.join("", rules(turn).advice(Decision.Execute.of(report))))
+        assertThat(String.join("", CommandPolicy.advice(turn.situation(), turn.message(), Decision.of(report))))
                 .isEqualTo(advice);
     }
 
@@ -141,8 +139,10 @@ public class TodayRulesTest {
                 .formatted(script, words, standing);
     }
 
-    private static TodayRules rules(ForcedReadings turn) {
-        return new TodayRules(turn.situation(), turn.message());
+    private static Decision applied(ForcedReadings turn, Decision decision) {
+        return Rule.TODAY
+                .applyTo(Turn.of(turn.situation(), turn.message(), List.of()).withDecision(decision))
+                .decision();
     }
 
     private static Stream<Input.Words> report(Command command) {

@@ -1,0 +1,37 @@
+package org.bandeng.interpreter;
+
+/** The probabilities that a guess needs. */
+public final class Thresholds {
+
+    /** From this probability on, an alarm is raised whatever else the message seems to mean. */
+    public static final double CLEAR_ALARM = 0.65;
+
+    /** What a command needs that only leads to a question. */
+    public static final double TO_ASK = 0.4;
+
+    /** What a command needs that changes something. Below it, a second interpreter is asked, if there is one. */
+    public static final double TO_CHANGE = 0.6;
+
+    /** What a language model's answer counts: enough to act on, but not enough to close a ticket or to skip a question. */
+    public static final double SECOND_OPINION = 0.65;
+
+    /** What the end of a danger needs. */
+    public static final double TO_CLOSE = 0.7;
+
+    /** What it takes to make several tickets of one message. */
+    public static final double TO_SPLIT = 0.7;
+
+    /** What it takes to ask whether an emergency is none, to record a good rating that names no score, or to use words that a feature is waiting for as a command. */
+    public static final double SURE = 0.85;
+
+    /** A remark that is this likely to be a report is registered, because a lost report is the worse mistake. */
+    public static final double MAYBE_REPORT = 0.35;
+
+    /** What is this likely to be a matter for today is taken as one, because waiting for Monday is the worse mistake. */
+    public static final double MAYBE_TODAY = 0.25;
+
+    /** A message that is this likely to be about an outage gets the notice before its usual reply. */
+    public static final double MAYBE_OUTAGE = 0.1;
+
+    private Thresholds() {}
+}

@@ -1,0 +1,50 @@
+package org.bandeng.interpreter.clause;
+
+import java.util.List;
+import org.bandeng.data.Coded;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.interpreter.Clauses;
+
+/** A list of words that a rule looks for. Those without words of their own are the office's notices {@code CODE-words}. */
+public enum Cue implements Coded {
+    ALSO,
+    ONE_MATTER,
+    TWO_TICKETS,
+    WHY,
+    NOT_SAME,
+    NOT_THESE,
+    BOTH,
+    ANOTHER,
+    NEXT_ITEM,
+    NAMED_AGAIN,
+    FAULTLESS,
+    HURRY,
+    REPAIRED,
+    THANKS,
+    FAULT_END,
+    CONSEQUENCE,
+    WRONG_FEE,
+    RETALIATION,
+    HAND_BACK,
+    SERVICE,
+    CONNECTIVE(Clauses.CONNECTIVES.words().toArray(String[]::new)),
+    NEITHER("都不"),
+    TOO("也"),
+    MY_HOME("我家"),
+    NOT_YET("没"),
+    ASKING("问"),
+    LANDING("梯口"),
+    DOWNSTAIRS("楼下"),
+    OBSTRUCTS("占", "堵", "挡", "停");
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of cannot be changed.
+    private final List<String> words;
+
+    Cue(String... words) {
+        this.words = List.of(words);
+    }
+
+    List<String> words(NotificationTexts texts) {
+        return words.isEmpty() ? texts.words(code()).words() : words;
+    }
+}

@@ -1,0 +1,119 @@
+package org.bandeng.interpreter.clause;
+
+import java.util.function.Predicate;
+import org.bandeng.chinese.Excerpt;
+import org.bandeng.chinese.SharedCharacters;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Script;
+import org.bandeng.interpreter.KnownPlace;
+import org.bandeng.interpreter.MessageReader;
+import org.bandeng.interpreter.Thresholds;
+
+/**
+ * The evidence that words which look like a report begin another matter. People explain, give history and blame somebody, and a
+ * model reads each such sentence as a report.
+ *
+ * @param report the words with the place and category of their report
+ * @param probability that the words are a report
+ */
+public record NewMatter(Clause words, Input.Words report, double probability) {
+
+    /** What a report needs that is not short. */
+    public static final double CERTAIN = 0.97;
+
+    /**
+     * The matter that the words may go on with. What is not known of it is empty.
+     *
+     * @param ours whether our message about it came last, so that a report of any length can leave it
+     */
+    public record Earlier(String script, String words, String place, boolean ours) {}
+
+    public static String placeIn(Input.Words words) {
+        return words.place().isOne() ? words.place().one().name() : "";
+    }
+
+    public boolean leaves(Earlier earlier) {
+        return words.announcesMatter()
+                || isElsewhere(earlier)
+                || needsOwnTicket(earlier)
+                || (isSure() && words.isChat() && words.has(Cue.ALSO))
+                || (earlier.ours && probability >= Thresholds.TO_CHANGE && isOtherKind(earlier) && isPlain())
+                || (isSureForItsLength(earlier)
+                        && isOtherThing(earlier)
+                        && !explains(earlier)
+                        && (isPlain() || report.place().named()));
+    }
+
+    /** After a feature's message, which has only a category, the report must name its place or be plainly of another kind. */
+    public boolean isPlainReportBeside(String category) {
+        Earlier earlier = new Earlier(category, "", "", true);
+        return isOtherKind(earlier) ? isPlain() || isElsewhere(earlier) : words.statesFault() && isElsewhere(earlier);
+    }
+
+    /** A second problem of the first report has been asked for again, or a repair has come with a wrong fee. */
+    private boolean needsOwnTicket(Earlier earlier) {
+        String first = words.first().text();
+        boolean second = earlier.words.contains(first)
+                && !words.read(earlier.words).first().contains(first);
+        return (isOtherKind(earlier) && second && words.first().mayBeReport())
+                || (words.isShort() && words.has(Cue.WRONG_FEE));
+    }
+
+    /** A long explanation often mentions the garage or a gate, but hardly another building. */
+    private boolean isElsewhere(Earlier earlier) {
+        MessageReader reader = words.message().reader();
+        return report.place().named()
+                && !report.place().wide()
+                && report.place().places().stream()
+                        .anyMatch(place -> !earlier.place.startsWith(place.name())
+                                && (isSure() || KnownPlace.isIndoors(reader.placeWithId(place.value()))));
+    }
+
+    /** A language model's reading is never sure, so the words themselves can make it so. */
+    private boolean isSure() {
+        return probability >= Thresholds.SURE
+                || (words.isShort()
+                        && words.statesFault()
+                        && words.problem()
+                                .filter(problem -> problem.isConcrete() && words.namesThing(problem.script()))
+                                .isPresent());
+    }
+
+    /** Longer words of the same kind tell the matter again. */
+    private boolean isSureForItsLength(Earlier earlier) {
+        return words.isShort() ? isSure() : words.isChat() && probability >= CERTAIN && isOtherKind(earlier);
+    }
+
+    /** 拐角那儿最多，快来扫一下 names no thing and no fault, and does not begin with a problem. */
+    private boolean isPlain() {
+        return words.statesFault()
+                || hasScript(words::namesThing)
+                || words.first()
+                        .problem()
+                        .filter(first -> hasScript(first.script()::equals))
+                        .isPresent();
+    }
+
+    private boolean isOtherKind(Earlier earlier) {
+        return !report.script().equals(earlier.script);
+    }
+
+    /** Anger at the office looks like a report about it. */
+    private boolean isOtherThing(Earlier earlier) {
+        return hasScript(script -> isOtherKind(earlier)
+                ? !script.head().inPassing() || !words.mayBeAnger()
+                : script.isConcrete()
+                        && (words.namesThing(script) || report.place().named()));
+    }
+
+    /** 工地的灯光整夜照着 takes up a word of the complaint about the 工地, and names no fault of its own. */
+    private boolean explains(Earlier earlier) {
+        return !words.statesFault()
+                && !report.place().named()
+                && SharedCharacters.sharedWords(Excerpt.start(words.letters(), 4), earlier.words) > 0;
+    }
+
+    private boolean hasScript(Predicate<Script> sort) {
+        return words.situation().isScript(report.script(), sort);
+    }
+}

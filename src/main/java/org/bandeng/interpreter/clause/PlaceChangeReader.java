@@ -1,0 +1,239 @@
+package org.bandeng.interpreter.clause;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.bandeng.chinese.TextPattern;
+import org.bandeng.community.Place;
+import org.bandeng.dialog.CorrectionParser;
+import org.bandeng.dialog.NeighbourComplaint;
+import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.interpreter.HomeAddress;
+import org.bandeng.interpreter.KnownPlace;
+import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.MessageReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads whether a message changes a known place. A place that says where the resident is, or that is named for contrast or as the way,
+ * changes nothing. These word lists only choose between a change, a question and a note.
+ *
+ * @param report the resident's words that the known place belongs to
+ * @param script the category of that report
+ */
+record PlaceChangeReader(KnownPlace known, String report, String script) {
+
+    private static final String NUMBER = "[0-9一二三四五六七八九十]";
+
+    /** A blank inside an address ends no clause. */
+    private static final Pattern CLAUSE_END = Pattern.compile("[，,。！!？?；;\\n]+| (?!(?<=[住在是] )" + NUMBER
+            + "|(?<=(?:号楼|[栋幢座]) )" + NUMBER + "{1,2}单元|(?<=单元 )(?:[0-9]{3}|" + NUMBER + "{1,2}[楼层]))");
+
+    private static final TextPattern MISTAKE = TextPattern.compile(
+            "(?<!别.)错了|(?<!别)[说写打记搞弄报填发]错|说差了|[写记]成|不对(?![劲头])|更正|纠正|改[成到为一]|[楼栋元]改|地[址点]|我[说报写]的是|怎么[成写记是变]|应该[是在]|其实[是在]|才对|室?是我家|^不是[，, ]");
+
+    /** A protest quotes the place that is wrong. */
+    private static final TextPattern QUOTED =
+            TextPattern.compile("(?:(?:怎么|咋)[写记变]?[成是]|[写记弄搞]成)[^了，,。 ]{1,14}(?:了|(?=[，,。 ]))");
+
+    private static final Pattern LIVES_THERE =
+            Pattern.compile("[我俺]们?(?:[^是]{0,5}住|[家屋]就?[是在0-9]|家地址|是" + NUMBER + ")|家住|现在住|^住|是我家");
+    private static final TextPattern AT_HOME = TextPattern.compile("[我俺]们?家|家里|屋里|厨房|卫生间|厕所|卧室|客厅|阳台|马桶");
+    private static final Pattern IS_THERE = Pattern.compile("[我俺]们?(?:现在|人|这会儿?|正|就|还){0,2}在");
+
+    /** Where the resident parks or charges meanwhile. */
+    static final Pattern MAKESHIFT = Pattern.compile(
+            "(?:^|[我俺])[^他它，, ]{0,3}(?:先|暂时?|临时|只好|只能)(?:把车)?[停用放在去]|[我俺](?:把车|已经|现在)?(?:[挪换][到去了]|停[^被]{1,12}了$)");
+
+    private static final Pattern ELSEWHERE =
+            Pattern.compile("等(?:[你您着他]|$)|换[到房]|路过|经过|找我|[爬搬]|[走送放寄搁][到在]|钥匙|从.{1,8}[进来走过]|进来|[回去]了"
+                    + "|(?:的|那个|那家|有个)(?:人|住户|业主|邻居|小?孩|老[人头太]|大[爷妈姐哥]|阿姨)|[漏渗流滴扔]下|[漏渗扔]的");
+
+    private static final Pattern CONTRAST = Pattern.compile(
+            "[修弄换装办]好|[修换装]了|[就都]好了|没事|没坏|没问题|没毛病|正常|亮着|好好的|是[好亮]的|人家|别的|上[次回]|以前|去年|怎么就|[就都]有(?!点)|[就都]没(?!有?人)");
+
+    private static final TextPattern LIKEWISE = TextPattern.compile("也|都(?!说)|还有|另外|一样");
+    private static final TextPattern ALSO_THERE = TextPattern.compile("也(?:是|这样|一样|[坏不没有停堵漏])");
+    private static final TextPattern LANDMARK = TextPattern.compile("靠|挨着|离|往|对面|对着|旁边|边上|附近|[下后前]面|底下");
+    private static final TextPattern NEXT_DOOR = TextPattern.compile("楼[上下]|隔壁|对门");
+
+    /** 灯在5号楼 and 就是东门那个 say where the problem is. The group is what they say it of. */
+    private static final TextPattern SAYS_WHERE =
+            TextPattern.compile("(?:^| |(.))(?:[是在]|门牌号?|房号)(?=[0-9a-zA-Z一二三四五六七八九十东西南北地负中])");
+
+    private static final TextPattern FULL_ADDRESS = TextPattern.compile("(?:号楼|[栋幢座]) ?" + NUMBER + "{1,2}单元");
+
+    /** Neither 2个 nor 明天2-4 is an address. */
+    private static final Pattern NO_ADDRESS =
+            Pattern.compile("第?[0-9一二两三四五六七八九十]{1,2}[个号]?|[^楼栋幢座元]{0,20}[天午晚周][^楼栋幢座元]{0,3}[0-9]-[0-9][^楼栋幢座元-]{0,20}");
+
+    private static final TextPattern FILLERS = TextPattern.compile(
+            "不好意思|对不起|抱歉|麻烦|谢谢|师傅|刚才|刚刚|位置|地方|具体|准确|门口|拐角|旁边|边上|附近|对面|[东西南北前后里外][面边头侧]|楼[道梯]间?"
+                    + "|电梯口|车位|顶上|上[面方]|那[盏根]|[和跟]|过来|一下|[a-zA-Z零一二两三四五六七八九十负号楼栋幢座单元层室区就是在我俺们家住这那个儿里边的了啊呀吧呢哦噢嗯哈嘛么啦哎对不别请你您说上下改]|\\P{L}");
+
+    static PlaceChangeReader of(MessageReader reader, KnownTicket ticket) {
+        return new PlaceChangeReader(KnownPlace.of(reader, ticket), ticket.words(), ticket.script());
+    }
+
+    Optional<PlaceChange> read(String text) {
+        boolean mistake = ownsMistake(text);
+        if (NO_ADDRESS.matcher(text).matches()
+                || (!mistake && CONTRAST.matcher(text).find())) {
+            return Optional.empty();
+        }
+        List<String> clauses = CLAUSE_END
+                .splitAsStream(QUOTED.replaceAll(text, "，"))
+                .filter(clause -> !clause.isBlank())
+                .toList();
+        Predicate<String> lives = LIVES_THERE.asPredicate();
+        // The address may stand apart from the words that call it the resident's: 俺在他楼上住 1号楼1单元201.
+        Predicate<String> ownAddress =
+                lives.or(clause -> lives.test(text) && !mistake && clause.matches(".*[0-9]{3}.*"));
+        Predicate<String> aside =
+                ELSEWHERE.asPredicate().or(CONTRAST.asPredicate()).or(MAKESHIFT.asPredicate());
+        boolean ownFlat = isInFlat() || isAtHome() || (mistake && KnownPlace.isIndoors(known.place()));
+        return among(clauses, aside.or(ownAddress).or(IS_THERE.asPredicate()), text, mistake)
+                .or(() -> ownFlat
+                        ? ofOwnFlat(clauses, aside.or(IS_THERE.asPredicate()), text, mistake)
+                        : Optional.empty())
+                .or(() -> among(clauses, aside.or(ownAddress), text, false)
+                        .filter(change -> KnownPlace.isIndoors(known.place()) || known.place() == null)
+                        .filter(change -> change.alone() || mistake));
+    }
+
+    /** The resident's own room is never the place of a complaint about a neighbour. */
+    private Optional<PlaceChange> ofOwnFlat(
+            List<String> clauses, Predicate<String> aside, String text, boolean mistake) {
+        return among(clauses, aside, text, mistake).flatMap(change -> {
+            Place flat = known.reader().placeWithId(change.place().one().value());
+            PlaceMatch place = isAboutNeighbour() && flat != null ? MessageReader.only(flat, "") : change.place();
+            PlaceMatch home = isAtHome() && KnownPlace.isIndoors(flat) ? change.place() : PlaceMatch.NOWHERE;
+            PlaceChange.Kind kind = isInFlat() || isAtHome() ? change.kind() : PlaceChange.Kind.DIFFERS;
+            return Optional.of(new PlaceChange(kind, place, change.words(), change.alone(), home))
+                    .filter(any -> known.isChangedBy(place));
+        });
+    }
+
+    private Optional<PlaceChange> among(List<String> clauses, Predicate<String> aside, String text, boolean mistake) {
+        List<String> kept = clauses.stream().filter(aside.negate()).toList();
+        List<String> naming = kept.stream()
+                .filter(clause -> !CorrectionParser.withoutDenials(clause).isEmpty())
+                .map(CorrectionParser::withoutNegatedPart)
+                .filter(this::namesPlace)
+                .toList();
+        if (naming.isEmpty()) {
+            return Optional.empty();
+        }
+        String all = String.join(" ", kept);
+        // The wrong place may come before the right one: 南门不对 东门.
+        return Optional.of(all)
+                .filter(words -> known.isChangedBy(known.correctedBy(words)))
+                .or(() -> Optional.of(naming.get(naming.size() - 1))
+                        .filter(clause -> mistake && known.isChangedBy(known.with(clause))))
+                .flatMap(words -> change(words, String.join(" ", naming), text, mistake));
+    }
+
+    private Optional<PlaceChange> change(String words, String naming, String text, boolean mistake) {
+        PlaceMatch place = known.correctedBy(words);
+        boolean plain = saysOnlyWhere(naming, place);
+        return kindOf(place, naming, plain, mistake)
+                .map(kind ->
+                        new PlaceChange(kind, place, words, saysOnlyWhere(text, place), homeIn(text, place, mistake)));
+    }
+
+    private Optional<PlaceChange.Kind> kindOf(PlaceMatch place, String naming, boolean plain, boolean mistake) {
+        Place other = known.reader().placeWithId(place.one().value());
+        boolean sameUnit = other != null && other.equals(known.place());
+        if (!mistake && LIKEWISE.occursIn(naming)) {
+            return Optional.of(PlaceChange.Kind.ALSO).filter(also -> !sameUnit && ALSO_THERE.occursIn(naming));
+        }
+        if (sameUnit && !isAboutNeighbour() && !mistake && NEXT_DOOR.occursIn(naming)) {
+            return Optional.empty();
+        }
+        return mistake && plain ? Optional.of(PlaceChange.Kind.CORRECTS) : byComparison(place, naming, plain, mistake);
+    }
+
+    private Optional<PlaceChange.Kind> byComparison(PlaceMatch place, String naming, boolean plain, boolean mistake) {
+        Place other = known.reader().placeWithId(place.one().value());
+        if (!plain && !mistake && !saysWhere(naming)) {
+            return Optional.empty();
+        }
+        return known.isRefinedBy(place)
+                ? Optional.of(PlaceChange.Kind.REFINES)
+                : Optional.of(PlaceChange.Kind.DIFFERS).filter(differs -> mistake || !isLandmark(other, naming));
+    }
+
+    private boolean saysWhere(String words) {
+        return FULL_ADDRESS.occursIn(words)
+                || SAYS_WHERE
+                        .matcher(words)
+                        .results()
+                        .anyMatch(said -> said.group(1) == null || (report + "就个它的实").contains(said.group(1)));
+    }
+
+    /** A gate says where a building is, and a building which part of the garage is meant. */
+    private boolean isLandmark(@Nullable Place other, String naming) {
+        return known.place() != null
+                && KnownPlace.isIndoors(other) != KnownPlace.isIndoors(known.place())
+                && LANDMARK.occursIn(naming);
+    }
+
+    /** A repair that was registered at the stored home and is really in another flat shows that the home is wrong. */
+    private PlaceMatch homeIn(String text, PlaceMatch place, boolean mistake) {
+        Place flat = known.reader().placeWithId(place.one().value());
+        boolean own = isAtHome()
+                && AT_HOME.occursIn(report)
+                && !isAboutNeighbour()
+                && flat != null
+                && flat.kind() == Place.Kind.UNIT
+                && !place.one().name().endsWith("层")
+                && !text.contains("家")
+                && (mistake || saysOnlyWhere(text, place));
+        return own ? place : PlaceMatch.NOWHERE;
+    }
+
+    boolean ownsMistake(String text) {
+        return MISTAKE.occursIn(text)
+                || CorrectionParser.denied(text).stream()
+                        .anyMatch(denied -> namesPlace(denied) || denied.endsWith("家"));
+    }
+
+    /** 我家 alone is no address here, because residents say it of their children and their cars too. */
+    private boolean namesPlace(String clause) {
+        return !known.with(clause.replace("家", "")).places().isEmpty();
+    }
+
+    /** Returns whether the words have at most one character that is neither in an address nor in the report. */
+    private boolean saysOnlyWhere(String words, PlaceMatch place) {
+        Place named = known.reader().placeWithId(place.one().value());
+        String said = report + known.name() + place.one().name() + (named == null ? "" : named.aliases());
+        String rest = CorrectionParser.withoutDenials(MISTAKE.replaceAll(QUOTED.replaceAll(words, " "), " "));
+        return FILLERS.replaceAll(rest, "")
+                        .chars()
+                        .filter(sign -> said.indexOf(sign) < 0)
+                        .count()
+                <= 1;
+    }
+
+    private boolean isAboutNeighbour() {
+        return NeighbourComplaint.in(script, report).isPresent();
+    }
+
+    private boolean isInFlat() {
+        return !isAboutNeighbour()
+                && (known.place() == null || KnownPlace.isIndoors(known.place()))
+                && (AT_HOME.occursIn(report) || known.name().matches(".*[0-9]{3}\\D?"));
+    }
+
+    /** Returns whether the known place was taken from the stored home. */
+    private boolean isAtHome() {
+        HomeAddress home = known.reader().home();
+        return home != null
+                && home.place().equals(known.place())
+                && !known.reader()
+                        .understanding()
+                        .place(report, known.reader().directory())
+                        .named();
+    }
+}

@@ -1,0 +1,49 @@
+package org.bandeng.interpreter.learned;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.command.Label;
+
+/** Finds the labels of a message with the linear model. */
+public record Labeller(CommandModel model) {
+
+    /** Chosen on held-out turns, so that a probability of 0.8 is right about eight times in ten. */
+    private static final double TEMPERATURE = 1.1;
+
+    public static Labeller shipped() {
+        return new Labeller(CommandModel.shipped());
+    }
+
+    /**
+     * Returns the commands that a situation allows, one for each target and without words.
+     *
+     * @param whole true for a whole message, false for a part beside another command
+     */
+    public List<Label> offered(Situation situation, boolean whole) {
+        Offers offers = new Offers(situation);
+        return model.kinds().stream()
+                .flatMap(kind -> offers.targets(kind.verb(), kind.kind(), whole).stream()
+                        .map(target -> new Label(kind.verb(), kind.kind(), target, "")))
+                .toList();
+    }
+
+    /** The labels of one reading. */
+    public record Reading(List<Label> labels, double probability) {}
+
+    /** Returns the model's readings that reach a probability, the best first. */
+    public List<Reading> labels(Situation situation, Message message, double least) {
+        Lattice lattice = Lattice.of(situation, message, model.kinds());
+        return new Distribution(lattice, model, TEMPERATURE)
+                .best(least).stream()
+                        .map(path -> new Reading(
+                                IntStream.range(0, path.options().size())
+                                        .mapToObj(i -> lattice.spans()
+                                                .get(lattice.splits().get(path.split())[i])
+                                                .label(path.options().get(i), model.kinds()))
+                                        .toList(),
+                                path.probability()))
+                        .toList();
+    }
+}

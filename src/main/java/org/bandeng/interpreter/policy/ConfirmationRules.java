@@ -1,0 +1,193 @@
+package org.bandeng.interpreter.policy;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.Confirmation.Kind;
+import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+
+/** The rules that ask before a guess ends or reopens something, or acts on the wrong ticket. */
+record ConfirmationRules(Turn turn) {
+
+    /** Two tickets whose probabilities lie closer than this need a question. */
+    private static final double TARGET_MARGIN = 0.2;
+
+    private static final int MAX_CHOICES = 6;
+
+    /** The assignees' actions that end a job, pass it on or stop its clock. */
+    private static final Set<String> RISKY_WORK =
+            Set.of("resolve", "explain", "decline", "hand-over", "wait-resident", "wait-parts", "wait-office");
+
+    Decision confirm() {
+        List<Command> read = turn.decision().commands();
+        if (turn.isExact()) {
+            return read.get(0) instanceof GeneralCommand.AskAgain again
+                    ? askAgain(List.of(), again)
+                    : isAmbiguous() && read.get(0) instanceof FollowUpCommand.Withdraw
+                            ? confirmEnd(List.of(), read)
+                            : turn.decision();
+        }
+        List<Command> commands = read.stream()
+                .sorted(Comparator.comparingInt(ConfirmationRules::rank))
+                .toList();
+        List<Command> ends =
+                commands.stream().filter(ConfirmationRules::endsTicket).toList();
+        List<Command> others = commands.stream()
+                .filter(command -> !endsTicket(command) && !(command instanceof GeneralCommand.AskAgain))
+                .toList();
+        if (!ends.isEmpty()) {
+            return confirmEnd(
+                    others,
+                    (ends.size() > 1 ? ends : rivals(ends.get(0)))
+                            .stream().filter(ConfirmationRules::endsTicket).toList());
+        }
+        List<Command> harmless =
+                others.stream().filter(other -> questionFor(other).isEmpty()).toList();
+        return commands.stream()
+                .flatMap(command -> command instanceof GeneralCommand.AskAgain again
+                        ? Stream.of(askAgain(harmless, again))
+                        : questionFor(command).stream().map(question -> new Decision.Confirm(harmless, question)))
+                .findFirst()
+                .orElse(new Decision.Execute(commands));
+    }
+
+    /** An exact command may fit several tickets. */
+    private boolean isAmbiguous() {
+        return turn.readings().all().get(0).probability() < 1;
+    }
+
+    /** Details come before the answer that may register the report. New reports, questions and a handover come last. */
+    private static int rank(Command command) {
+        if (command.is(DialogCommand.AddDetail.class, GeneralCommand.Complain.class)) {
+            return 0;
+        }
+        if (command.is(DialogCommand.Start.class, GeneralCommand.Ask.class, GeneralCommand.Unclear.class)) {
+            return 3;
+        }
+        return command instanceof GeneralCommand.RequestPerson ? 4 : command instanceof DialogCommand ? 1 : 2;
+    }
+
+    private static Decision askAgain(List<Command> before, GeneralCommand.AskAgain again) {
+        return new Decision.Confirm(before, again.asked().withTickets(again.tickets()), true);
+    }
+
+    private Optional<Confirmation> questionFor(Command command) {
+        if (command instanceof DialogCommand.Cancel cancel
+                && turn.situation().isTakingReport()
+                && !turn.situation().isAskedBy("not-understood")) {
+            return Optional.of(
+                    Confirmation.of(Kind.ABANDON, List.of(), cancel.words().text()));
+        }
+        if (command instanceof FollowUpCommand.Restore restore
+                && turn.readings().probabilityOf(FollowUpCommand.Restore.class) < Thresholds.SURE) {
+            return Optional.of(Confirmation.of(
+                    Kind.RESTORE,
+                    List.of(restore.ticket().number()),
+                    restore.words().text()));
+        }
+        return command instanceof GeneralCommand.Work work && RISKY_WORK.contains(work.action())
+                ? Optional.of(new Confirmation(Kind.WORK, List.of(work.ticket()), work.words(), 0, work.action()))
+                : Optional.empty();
+    }
+
+    /** No probability is enough to withdraw a ticket or call it solved. */
+    private static boolean endsTicket(Command command) {
+        return command.is(FollowUpCommand.Withdraw.class, FollowUpCommand.Fixed.class)
+                && ((FollowUpCommand) command).ticket().isOpen();
+    }
+
+    private static Decision confirmEnd(List<Command> before, List<Command> ends) {
+        FollowUpCommand first = (FollowUpCommand) ends.get(0);
+        List<String> numbers = ends.stream()
+                .filter(command -> command.is(first.getClass()))
+                .map(command -> ((FollowUpCommand) command).ticket().number())
+                .distinct()
+                .limit(MAX_CHOICES)
+                .toList();
+        Kind kind = first instanceof FollowUpCommand.Withdraw ? Kind.WITHDRAW : Kind.SOLVED;
+        return new Decision.Confirm(
+                before, Confirmation.of(kind, numbers, first.words().text()));
+    }
+
+    Decision whichTicket() {
+        Decision decision = turn.decision();
+        Command only = decision.only();
+        if (!(decision instanceof Decision.Execute)
+                || only == null
+                || turn.readings().all().isEmpty()) {
+            return decision;
+        }
+        if (turn.isExact()) {
+            return isAmbiguous() && only instanceof FollowUpCommand about ? clarify(about) : decision;
+        }
+        if (only instanceof FollowUpCommand.AskAbout asked
+                && asked.reply().equals("registered")
+                && turn.situation().ownOpenTickets().size() > 1) {
+            return Decision.of(new GeneralCommand.ListTickets(asked.words()));
+        }
+        if (rivals(only).size() < 2) {
+            return decision;
+        }
+        // Without a ticket, the assignee's script asks which is meant.
+        return only instanceof GeneralCommand.Work work
+                ? Decision.of(new GeneralCommand.Work(work.action(), "", work.words(), true))
+                : amongRivals((FollowUpCommand) only);
+    }
+
+    private Decision amongRivals(FollowUpCommand about) {
+        if (about.ticket().isAssigned()) {
+            return Decision.of(new GeneralCommand.Inform("work-appointment-which"));
+        }
+        if (List.of("choice", "when", "registered").contains(about.reply())
+                && !(about instanceof FollowUpCommand.Restore)) {
+            return Decision.of(new GeneralCommand.ListTickets(about.words()));
+        }
+        // The same people read the comments on tickets that came from one message.
+        boolean matters = about.is(FollowUpCommand.Comment.class, FollowUpCommand.Schedule.class)
+                ? !((FollowUpCommand) rivals(about).get(1)).ticket().cameWith(about.ticket())
+                : about.is(
+                        FollowUpCommand.Urge.class,
+                        FollowUpCommand.NotFixed.class,
+                        FollowUpCommand.Relocate.class,
+                        FollowUpCommand.Rate.class);
+        return matters ? clarify(about) : turn.decision();
+    }
+
+    private Decision clarify(FollowUpCommand command) {
+        return new Decision.Clarify(
+                command,
+                new Decision.Execute(rivals(command)).named().limit(MAX_CHOICES).toList());
+    }
+
+    private List<Command> rivals(Command command) {
+        return turn.readings().rivals(command, TARGET_MARGIN);
+    }
+
+    /** A resident who has not seen the work, or its result, must not reopen the ticket by accident. */
+    Decision reopening() {
+        return turn.decision().map(command -> {
+            if (command instanceof FollowUpCommand.NotFixed doubt
+                    && !doubt.sure()
+                    && isResultOnItsWay(doubt.ticket())) {
+                return new FollowUpCommand.ShowStatus(doubt.ticket(), doubt.words());
+            }
+            return command instanceof DialogCommand.Answer
+                            && turn.situation().isAskedToReopen()
+                            && turn.said().isHalfYes()
+                    ? new DialogCommand.RepeatQuestion(turn.said().words())
+                    : command;
+        });
+    }
+
+    private static boolean isResultOnItsWay(KnownTicket ticket) {
+        return ticket.status() == KnownTicket.Status.RESOLVED && ticket.surveyed() == null && !ticket.rated();
+    }
+}

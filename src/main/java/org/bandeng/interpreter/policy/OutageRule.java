@@ -1,0 +1,149 @@
+package org.bandeng.interpreter.policy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.dialog.Script;
+import org.bandeng.interpreter.HomeAddress;
+import org.bandeng.interpreter.QuestionForms;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.UtilityReader;
+import org.bandeng.interpreter.clause.UtilityReader.Mention;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.GeneralCommand.Outage;
+import org.bandeng.interpreter.command.Verb;
+
+/**
+ * Lets the notices of outages answer a question or a report. They answer alone only if the message says nothing but that something is
+ * off. Any other message takes its usual course, behind the notice. Alarms and doubts about danger are left alone.
+ */
+record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader utilities) {
+
+    private static final Candidate UNKNOWN_PLACE = new Candidate("", "");
+
+    OutageRule(Turn turn) {
+        this(
+                turn,
+                turn.situation(),
+                turn.said(),
+                new UtilityReader(turn.situation().texts()));
+    }
+
+    /** Returns the decisions to try before the usual one; mostly none. Their handler declines if no notice applies. */
+    List<Decision> attempts() {
+        Decision usual = turn.decision();
+        // A notice answers the questions beside a report too.
+        Command command = usual.flatMap(
+                        each -> each instanceof GeneralCommand.AnswerQuestions ? Stream.empty() : Stream.of(each))
+                .only();
+        if (!turn.first()
+                || turn.takesOffer()
+                || situation.emergency() != null
+                || !(usual instanceof Decision.Execute)
+                || command == null
+                || command instanceof EmergencyCommand
+                || said.isOneCharacter()) {
+            return List.of();
+        }
+        if (situation.dialog().top() != null) {
+            return command instanceof DialogCommand.Answer answer
+                    ? afterPlace(answer.words().place())
+                    : List.of();
+        }
+        return before(command);
+    }
+
+    private List<Decision> before(Command command) {
+        boolean asks = probabilityOf(Verb.ASK) >= Thresholds.TO_CHANGE;
+        boolean question = asks || isQuestion(command);
+        if (!question && !turn.startsReport(command)) {
+            return List.of();
+        }
+        PlaceMatch place =
+                command instanceof DialogCommand.Start start ? start.request().place() : said.place();
+        return mention(place, asks)
+                .filter(mention -> mention.off() || command instanceof GeneralCommand.Ask)
+                .map(mention -> decisions(command, question, mention, placeOrHome(place)))
+                .orElseGet(() -> asks ? listing(place) : List.of());
+    }
+
+    /** 没水了 and then 三号楼: a notice for the building answers, without a question about the unit. */
+    private List<Decision> afterPlace(PlaceMatch place) {
+        boolean alone = situation.dialog().stack().size() == 1
+                && situation.dialog().queued().isEmpty();
+        return situation
+                .dialogQuestion()
+                .filter(asked -> alone && asked.isForPlace() && place.isOne() && situation.isTakingReport())
+                .flatMap(asked -> utilities.read(said.read(asked.opening()).and(said), place))
+                .filter(mention -> mention.off() && mention.bare())
+                .map(mention -> List.of(Decision.of(new Outage(Outage.Kind.PLACED, mention.utility(), place.one()))))
+                .orElse(List.of());
+    }
+
+    private Optional<Mention> mention(PlaceMatch place, boolean asks) {
+        double reports = probabilityOf(Verb.START);
+        Optional<Mention> learned = Optional.of(said.text())
+                .filter(any -> reports + probabilityOf(Verb.ASK) >= Thresholds.MAYBE_OUTAGE)
+                .flatMap(utilities::subjectOf)
+                .map(utility -> new Mention(utility, true, asks || reports >= Thresholds.TO_CHANGE));
+        Optional<Mention> listed = utilities.read(said, place);
+        return learned.filter(Mention::bare)
+                .or(() -> listed.filter(Mention::off))
+                .or(() -> learned)
+                .or(() -> listed);
+    }
+
+    private List<Decision> decisions(Command usual, boolean question, Mention mention, Candidate place) {
+        List<Decision> decisions = new ArrayList<>();
+        if (mention.bare()) {
+            Outage.Kind asking = mention.off() ? Outage.Kind.ASK : Outage.Kind.ASK_IF_ANNOUNCED;
+            decisions.add(Decision.of(new Outage(question ? asking : Outage.Kind.REPORT, mention.utility(), place)));
+        }
+        if (question
+                || turn.starts(
+                        usual, script -> script.name().equals(mention.utility().category()))) {
+            // Words that are read as a report may still ask something.
+            Outage.Kind kind = !question && mention.bare() && said.isQuestion()
+                    ? Outage.Kind.MENTION_OR_DENY
+                    : Outage.Kind.MENTION;
+            decisions.add(Decision.of(new Outage(kind, mention.utility(), place), usual));
+        }
+        return decisions;
+    }
+
+    /** 还要停多久 and 9号楼不受影响吧 name no single utility. A number to call back must reach a person. */
+    private List<Decision> listing(PlaceMatch place) {
+        return said.hasPersonalData() || said.has(QuestionForms.ONLY_ASKED) || (place.named() && !place.isOne())
+                ? List.of()
+                : List.of(Decision.of(new Outage(Outage.Kind.LIST, null, place.isOne() ? place.one() : UNKNOWN_PLACE)));
+    }
+
+    private boolean isQuestion(Command command) {
+        // Offices entered outages as works, and the interpreter has learned to look for them there.
+        return (command instanceof GeneralCommand.Feature feature
+                        && feature.name().equals("works-list"))
+                || command.is(
+                        GeneralCommand.AnswerQuestions.class, GeneralCommand.Ask.class, GeneralCommand.Unclear.class)
+                || turn.starts(command, Script::answersQuestions);
+    }
+
+    private double probabilityOf(Verb verb) {
+        return turn.readings()
+                .where(reading -> !reading.isExact()
+                        && reading.labels().stream().allMatch(label -> label.verb() == verb && label.isOutage()))
+                .total();
+    }
+
+    private Candidate placeOrHome(PlaceMatch place) {
+        HomeAddress home = turn.message().reader().home();
+        return place.isOne() ? place.one() : home == null || place.named() ? UNKNOWN_PLACE : home.candidate();
+    }
+}

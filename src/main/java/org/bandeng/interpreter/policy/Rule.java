@@ -1,0 +1,92 @@
+package org.bandeng.interpreter.policy;
+
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.bandeng.data.Coded;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Repair;
+
+/**
+ * All rules, in the order in which they run. Each has one sentence of purpose in {@code messages.properties}, under {@code rule.CODE}.
+ * The rules that keep a guess from dropping or destroying anything come last.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+public enum Rule implements Coded {
+    NAMED_TICKET(Scope.ALL, turn -> turn.reading(new ReadingRules(turn).aboutNamedTicket())),
+    AWAITED_TEXT(Scope.ALL, turn -> turn.reading(new ReadingRules(turn).withAwaitedText())),
+    OUTAGE_OFFER(Scope.ALL, turn -> new ReadingRules(turn).withOutageOffer()),
+    MAYBE_REPORT(Scope.GUESS, turn -> new ReadingRules(turn).asReport()),
+    ONE_TICKET(Scope.GUESS, turn -> turn.reading(new ReadingRules(turn).unsplit())),
+    MAYBE_TODAY(Scope.GUESS, turn -> turn.reading(new ReadingRules(turn).forToday())),
+    ALARM(Scope.ALL, DangerRules::new, DangerRules::alarm),
+    THRESHOLD(Scope.GUESS, ThresholdRule::new, ThresholdRule::apply),
+    CONFIRMATION(Scope.ALL, ConfirmationRules::new, ConfirmationRules::confirm),
+    WHICH_TICKET(Scope.ALL, ConfirmationRules::new, ConfirmationRules::whichTicket),
+    MERGE(Scope.GUESSED_MATTER, SeveralTickets::new, SeveralTickets::merge),
+    OTHER_PROBLEM(Scope.GUESSED_MATTER, CorrectedProblems::new, CorrectedProblems::apply),
+    REPORT_PARTS(Scope.GUESSED_MATTER, ReportParts::new, ReportParts::apply),
+    REPEATED_REPORT(Scope.MATTER, RepeatedReports::new, RepeatedReports::apply),
+    POLITE_WORDS(Scope.GUESSED_MATTER, ToneRules::new, ToneRules::politeness),
+    ALL_TICKETS(Scope.MATTER, SeveralTickets::new, SeveralTickets::forAll),
+    ANGER(Scope.GUESSED_MATTER, ToneRules::new, ToneRules::anger),
+    ERASURE(Scope.WORDS, WordingRules::new, WordingRules::erasure),
+    ONLY_ASKED(Scope.GUESSED_MATTER, WordingRules::new, WordingRules::onlyAsked),
+    QUESTIONS(Scope.WORDS, turn -> turn.withDecision(QuestionRule.apply(turn))),
+    SHARPENED_ENQUIRY(Scope.GUESS, WordingRules::new, WordingRules::sharpenedEnquiry),
+    SUBJECT(Scope.GUESS, SubjectRule::new, SubjectRule::apply),
+    OPENING_WORDS(Scope.GUESS, WordingRules::new, WordingRules::opening),
+    DANGER_QUESTION(Scope.WORDS, DangerRules::new, DangerRules::question),
+    REOPENING(Scope.ALL, ConfirmationRules::new, ConfirmationRules::reopening),
+    DRAFT_PLACE(Scope.GUESS, DraftPlaceRule::new, DraftPlaceRule::apply),
+    TICKET_PLACE(Scope.GUESS, PlaceRule::new, PlaceRule::apply),
+    REPORT_PLACE(Scope.GUESS, ReportPlaceRule::new, ReportPlaceRule::apply),
+    PHONE(Scope.ALL, PhoneRule::new, PhoneRule::apply),
+    PROTEST(Scope.WORDS, ProtestRule::new, ProtestRule::apply),
+    TODAY(Scope.ALL, TodayRule::new, TodayRule::apply),
+    PARKING(Scope.ALL, ParkingRule::new, ParkingRule::apply),
+    OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
+    FEATURE_SUBJECT(Scope.ALL, FeatureSubject::apply),
+    ALARM_GUARD(Scope.ALL, AlarmGuard::apply);
+
+    /** What a rule applies to. Only a rule for everything touches a decision that raises an alarm. */
+    private enum Scope {
+        ALL,
+        /** Anything but a tap or an exact command. */
+        WORDS,
+        GUESS,
+        /** Words about the sender's reports, and not about an emergency, a job or a feature's question. */
+        MATTER,
+        GUESSED_MATTER;
+
+        boolean covers(Turn turn) {
+            return switch (this) {
+                case ALL -> true;
+                case WORDS -> turn.hasFreeWords() && !turn.decision().has(EmergencyCommand.RaiseAlarm.class);
+                case GUESS -> !turn.isExact() && WORDS.covers(turn);
+                case MATTER ->
+                    turn.hasFreeWords()
+                            && !turn.situation().hasOwnRules()
+                            && !turn.decision().has(EmergencyCommand.class, GeneralCommand.AnswerFeature.class)
+                            && !turn.said().isListed(Repair.OTHER_MATTER);
+                case GUESSED_MATTER -> !turn.isExact() && MATTER.covers(turn);
+            };
+        }
+    }
+
+    private final Scope scope;
+    private final UnaryOperator<Turn> change;
+
+    Rule(Scope scope, UnaryOperator<Turn> change) {
+        this.scope = scope;
+        this.change = change;
+    }
+
+    <T> Rule(Scope scope, Function<Turn, T> rules, Function<T, Decision> rule) {
+        this(scope, turn -> turn.withDecision(rule.apply(rules.apply(turn))));
+    }
+
+    Turn applyTo(Turn turn) {
+        return scope.covers(turn) ? change.apply(turn) : turn;
+    }
+}

@@ -1,0 +1,175 @@
+package org.bandeng.interpreter.policy;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.nlu.TodayList.Match;
+
+/**
+ * Applies the office's list of problems that cannot wait, whatever the message was read as. It marks a report for today, or raises the
+ * ticket that the message adds to. It never lowers anything.
+ */
+record TodayRule(Turn turn, Situation situation, Clause said, Decision decision) {
+
+    TodayRule(Turn turn) {
+        this(turn, turn.situation(), turn.said(), turn.decision());
+    }
+
+    Decision apply() {
+        if (!turn.hasFreeWords()) {
+            // An exact command does to a ticket just what it says.
+            return decision.map(this::marked);
+        }
+        if (decision.mayDecline() || decision.has(EmergencyCommand.class)) {
+            return decision;
+        }
+        Decision marked = decision.map(this::marked);
+        return subjects()
+                .filter(ticket -> !ticket.today() && newsOf(ticket).isPresent())
+                .findFirst()
+                .map(ticket -> new PriorityChange(marked, ticket))
+                .map(change -> otherMatter(change.ticket())
+                        .map(report -> new ReportPlaceRule(turn.withDecision(change.reporting(marked(report)))).apply())
+                        .orElseGet(() -> change.raising(said.words())))
+                .orElse(marked);
+    }
+
+    /** Returns the advice of the rows that the message has newly named. Without a fitting row there is none. */
+    List<String> advice() {
+        return decision.commands().stream()
+                .flatMap(this::named)
+                .flatMap(match -> match.advice().stream())
+                .distinct()
+                .toList();
+    }
+
+    private Stream<Match> named(Command command) {
+        if (command instanceof DialogCommand.Start start && turn.startsReport(start)) {
+            return start.requests().stream().flatMap(words -> said.read(words).today().stream());
+        }
+        if (command instanceof FollowUpCommand.RaisePriority raise) {
+            return newsOf(raise.ticket())
+                    .filter(match -> !isKnown(match, raise.ticket().words()))
+                    .stream();
+        }
+        return newsOfReport(command).filter(match -> !isKnown(match, situation.opening())).stream();
+    }
+
+    private boolean isKnown(Match match, String earlier) {
+        return said.read(earlier)
+                .today()
+                .filter(before -> before.row().equals(match.row()))
+                .isPresent();
+    }
+
+    private Command marked(Command command) {
+        if (command instanceof DialogCommand.Start start && turn.startsReport(start)) {
+            return DialogCommand.Start.of(
+                    start.requests().stream().map(this::marked).toList(), start.replaces());
+        }
+        if (command instanceof GeneralCommand.Ask ask) {
+            return new GeneralCommand.Ask(marked(ask.question()));
+        }
+        if (command instanceof GeneralCommand.Complain complain) {
+            return new GeneralCommand.Complain(marked(complain.words()));
+        }
+        if (command instanceof GeneralCommand.Unclear unclear) {
+            return new GeneralCommand.Unclear(marked(unclear.words()));
+        }
+        if (newsOfReport(command).isEmpty()) {
+            return command;
+        }
+        // Words that name a problem belong in the report, even if they were read as no answer.
+        Input.Words words = ((DialogCommand) command).words().forToday(true);
+        return command instanceof DialogCommand.Answer
+                ? new DialogCommand.Answer(words)
+                : command instanceof DialogCommand.Correct
+                        ? new DialogCommand.Correct(words)
+                        : new DialogCommand.AddDetail(words);
+    }
+
+    private Input.Words marked(Input.Words words) {
+        return !words.today() && said.read(words).today().isPresent() ? words.forToday(true) : words;
+    }
+
+    /** Returns the row that a command newly names for the report that is being taken. */
+    private Optional<Match> newsOfReport(Command command) {
+        boolean adds = command.is(
+                DialogCommand.Answer.class,
+                DialogCommand.Correct.class,
+                DialogCommand.Skip.class,
+                DialogCommand.RepeatQuestion.class,
+                DialogCommand.AddDetail.class);
+        return adds && situation.isTakingReport()
+                ? news(situation.opening(), said.read(((DialogCommand) command).words()))
+                : Optional.empty();
+    }
+
+    /** 门禁刷不开 beside a ticket about a lamp is a report of its own. A long explanation raises its subject instead. */
+    private Optional<Command> otherMatter(KnownTicket ticket) {
+        Clause words = wordsAbout(ticket);
+        return words.today()
+                .filter(match -> (words.isChat() || !ticket.isToldWithin(Subject.GAP))
+                        && !decision.has(FollowUpCommand.Recategorize.class)
+                        && !isKnown(match, ticket.words()))
+                .flatMap(match -> turn.reports().problemIn(words.words()))
+                .filter(report -> turn.starts(report, script -> !script.name().equals(ticket.script())));
+    }
+
+    /** A bare 没有 answers our question. Read after the report of a tap, it would say that there is no water. */
+    private Optional<Match> newsOf(KnownTicket ticket) {
+        Clause words = wordsAbout(ticket);
+        return words.isRefusal() ? Optional.empty() : news(ticket.words(), words);
+    }
+
+    /** Of a message with several matters, only the part about the ticket counts. What a new report says has its ticket already. */
+    private Clause wordsAbout(KnownTicket ticket) {
+        return decision.each(FollowUpCommand.class)
+                .filter(about -> about.ticket().equals(ticket))
+                .map(about -> said.read(about.words()))
+                .findFirst()
+                .orElseGet(() -> decision.each(DialogCommand.Start.class)
+                        .filter(turn::startsReport)
+                        .flatMap(start -> start.requests().stream())
+                        .map(said::read)
+                        .reduce(
+                                said,
+                                (rest, report) ->
+                                        rest.without(turn.message().reader().mask(report.text()))));
+    }
+
+    /** A detail may need the earlier words: 楼道灯坏了, then 每一层都是. Those alone raise nothing, because staff may have lowered it. */
+    private Optional<Match> news(String earlier, Clause later) {
+        Clause before = said.read(earlier);
+        return later.today()
+                .or(() -> earlier.isEmpty() || before.today().isPresent()
+                        ? Optional.empty()
+                        : before.and(later).today().filter(Match::isSure));
+    }
+
+    /** Returns the open tickets that the message is about. Without a command that names one, that is the ticket of this talk. */
+    private Stream<KnownTicket> subjects() {
+        List<KnownTicket> named = PriorityChange.tickets(turn);
+        Stream<KnownTicket> current = !named.isEmpty() || situation.isTakingReport() || turn.startsReport()
+                ? named.stream()
+                : situation.openTicketWithin(KnownTicket.ONE_TALK).filter(this::fitsCategory).stream();
+        return current.filter(ticket -> ticket.isOpen() && !ticket.urgent() && !ticket.isAssigned());
+    }
+
+    /** 是不是停水了 after a report about a lamp does not raise that. */
+    private boolean fitsCategory(KnownTicket ticket) {
+        return said.sureCategory()
+                .filter(script -> script.opensTicket() && !script.name().equals(ticket.script()))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,154 @@
+package org.bandeng.interpreter.policy;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import lombok.With;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Script;
+import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.reading.EmergencyBuilder;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.RepairReader;
+import org.bandeng.interpreter.reading.ReportBuilder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One reading of a message on its way through the rules.
+ *
+ * @param said the whole message
+ * @param readings the chosen one first
+ * @param first whether no reading has been tried before
+ * @param takesOffer whether the message takes the offer of a ticket after an outage's notice
+ * @param attempts what is tried before the decision; the handler of each may find that it does not apply
+ */
+@With
+record Turn(
+        Situation situation,
+        Clause said,
+        @Nullable Subject subject,
+        Readings readings,
+        boolean first,
+        boolean takesOffer,
+        List<Decision> attempts,
+        Decision decision) {
+
+    static Turn of(Situation situation, Message message, List<Interpretation> readings) {
+        return new Turn(
+                        situation,
+                        Clause.of(situation, message),
+                        Subject.of(message, situation).orElse(null),
+                        new Readings(List.of()),
+                        true,
+                        false,
+                        List.of(),
+                        Decision.of())
+                .reading(new Readings(readings));
+    }
+
+    /** Begins with the commands of the first reading, as they are. */
+    @SuppressWarnings("ReferenceEquality") // Comparing readings would build their commands.
+    Turn reading(Readings chosen) {
+        return chosen == readings
+                ? this
+                : withReadings(chosen)
+                        .withDecision(new Decision.Execute(
+                                chosen.best().map(Interpretation::commands).orElseGet(() -> List.of(safe()))));
+    }
+
+    /** Goes on to the reading that counts if the handler declines this one. */
+    Turn next() {
+        return withFirst(false).withAttempts(List.of()).reading(readings.withoutBest());
+    }
+
+    Turn attempting(List<Decision> more) {
+        return withAttempts(Stream.concat(attempts.stream(), more.stream()).toList());
+    }
+
+    Message message() {
+        return said.message();
+    }
+
+    ReportBuilder reports() {
+        return new ReportBuilder(situation, message());
+    }
+
+    boolean isExact() {
+        return readings.best().filter(Interpretation::isExact).isPresent();
+    }
+
+    /** Returns whether the words are more than a command or a tap: 有人困在里面 answers a question, and is an emergency too. */
+    boolean hasFreeWords() {
+        Command exact = isExact() ? readings.all().get(0).commands().get(0) : null;
+        return exact == null
+                || ((exact instanceof DialogCommand.Answer || RepairReader.holdsFreeWords(exact))
+                        && !situation.isAskedBy("work")
+                        && message().tap().isEmpty());
+    }
+
+    boolean withStaff() {
+        return situation.sender().withStaff();
+    }
+
+    /** Returns whether a script waits for an answer. */
+    boolean isAsked() {
+        return situation.dialogQuestion().isPresent();
+    }
+
+    boolean startsReport(Command command) {
+        return command.startsReport(situation);
+    }
+
+    boolean startsReport() {
+        return decision.any(this::startsReport);
+    }
+
+    /** Returns whether the command starts a script of this sort. */
+    boolean starts(@Nullable Command command, Predicate<Script> sort) {
+        return command instanceof DialogCommand.Start start && situation.isScript(start.script(), sort);
+    }
+
+    /** Returns whether the words name a thing of the ticket's category. */
+    boolean namesThingOf(Clause words, KnownTicket ticket) {
+        return situation.isScript(ticket.script(), words::namesThing);
+    }
+
+    boolean isConcrete(KnownTicket ticket) {
+        return situation.isScript(ticket.script(), Script::isConcrete);
+    }
+
+    /** Returns the command that brings the words to a person and changes nothing else. */
+    Command safe() {
+        Input.Words words = said.words();
+        Situation.Emergency open = situation.emergency();
+        if (open != null && !open.calledOff()) {
+            return new EmergencyBuilder(situation, message()).update(open, "", false);
+        }
+        if (isAsked()) {
+            return situation.isTakingReport() ? new DialogCommand.AddDetail(words) : new DialogCommand.Answer(words);
+        }
+        if (withStaff()) {
+            return new GeneralCommand.MessageToStaff();
+        }
+        return situation.reported().stream()
+                .filter(ticket ->
+                        (ticket.isOpen() || ticket.surveyed() != null) && ticket.isToldWithin(KnownTicket.REPLY_WINDOW))
+                .findFirst()
+                .<Command>map(ticket -> FollowUpCommand.Comment.plain(ticket, words))
+                .or(() -> said.isQuestion() && !said.isSureReport()
+                        ? reports().ask(new Label(Verb.ASK, "", "", said.text()))
+                        : Optional.empty())
+                .orElseGet(() -> reports().report(words));
+    }
+}

@@ -1,0 +1,141 @@
+package org.bandeng.interpreter.policy;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Script;
+import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.QuestionForms;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.QuestionReader;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.CorrectionCommand;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Repair;
+import org.bandeng.interpreter.command.Verb;
+
+/** The rules for messages that look like a report or an enquiry, and are something else. */
+record WordingRules(Turn turn, Situation situation, Clause said, Decision decision) {
+
+    private static final int FEW_LETTERS = 5;
+
+    WordingRules(Turn turn) {
+        this(turn, turn.situation(), turn.said(), turn.decision());
+    }
+
+    /** Only staff can check who is asking and erase the data. A report with its place is still taken. */
+    Decision erasure() {
+        if (!said.has(QuestionForms.ERASURE)
+                || said.has(QuestionForms.NOT_ERASURE)
+                || situation.isInDanger()
+                || situation.isAskedBy("emergency")
+                || decision.has(EmergencyCommand.class)
+                || !QuestionRule.mayHoldMore(turn)) {
+            return decision;
+        }
+        Stream<Command> reports = decision.commands().stream()
+                .filter(command -> turn.startsReport(command) && said.place().named() && said.statesFault());
+        Command toStaff =
+                turn.withStaff() ? new GeneralCommand.MessageToStaff() : new GeneralCommand.RequestPerson(said.words());
+        return new Decision.Execute(
+                Stream.concat(reports, Stream.of(new GeneralCommand.Inform("erasure-passed-on"), toStaff))
+                        .toList());
+    }
+
+    Decision onlyAsked() {
+        boolean registers = decision.has(GeneralCommand.Ask.class, GeneralCommand.Unclear.class) || turn.startsReport();
+        return registers && !turn.isAsked() && said.has(QuestionForms.ONLY_ASKED)
+                ? Decision.of(new GeneralCommand.Inform("received"))
+                : decision;
+    }
+
+    /** The next words may show that an enquiry was about a fault: 暖气啥时候能热, then 我家暖气不热. */
+    Decision sharpenedEnquiry() {
+        if (!(turn.subject() instanceof Subject.OfTicket about)
+                || decision instanceof Decision.Confirm
+                || decision.has(EmergencyCommand.class)
+                || said.announcesMatter()) {
+            return decision;
+        }
+        KnownTicket ticket = about.ticket();
+        Clause asked = said.read(ticket.words());
+        // Words that the bot has twice failed to understand were registered as they are.
+        boolean saysNothing = situation.isScript(
+                        ticket.script(),
+                        script -> script.head().inPassing()
+                                && script.head().about().isEmpty())
+                && !asked.mayBeReport();
+        if (!(saysNothing || ticket.isEnquiry(situation.scripts())) || !ticket.isOwn() || !ticket.isOpen()) {
+            return decision;
+        }
+        return said.problem()
+                .filter(problem -> problem.isConcrete() && (said.statesFault() || said.isSureReport()))
+                .map(Clause.Problem::script)
+                .filter(script -> saysNothing
+                        || asked.namesThing(script)
+                        || asked.possibleCategories().anyMatch(script::equals))
+                .map(script -> asRepair(ticket, script, asked))
+                .orElse(decision);
+    }
+
+    /** Another office may be responsible now, with another deadline. And a repair needs a place. */
+    private Decision asRepair(KnownTicket ticket, Script script, Clause asked) {
+        Input.Words located = said.place().isClear()
+                ? said.words()
+                : said.words().withAnalysis(asked.words().analysis());
+        return Decision.of(
+                new FollowUpCommand.Recategorize(ticket, script.name(), said.words()),
+                new FollowUpCommand.ShowStatus(ticket, Input.Words.of("")),
+                located.place().isClear()
+                        ? new FollowUpCommand.Relocate(ticket, located)
+                        : new CorrectionCommand.AskRepair(Repair.PLACE, List.of(ticket), ""));
+    }
+
+    /** Lets somebody go on whose first few words name neither a problem nor a question: 物业在不, or a single character. */
+    Decision opening() {
+        Command only = decision.only();
+        if (only == null || turn.subject() != null || !situation.asked().isEmpty()) {
+            return decision;
+        }
+        if (only instanceof GeneralCommand.Ask
+                && turn.reports().unclear(said.words()) instanceof DialogCommand.Start asking
+                && !QuestionReader.isKnown(said)) {
+            // 停车的事你们管不管 names only a subject, and its script asks what is wrong.
+            return decision.withCommands(List.of(asking));
+        }
+        boolean bare = decision instanceof Decision.Execute
+                && !turn.isAsked()
+                && situation.emergency() == null
+                && !turn.withStaff()
+                && said.length() <= FEW_LETTERS;
+        return bare && namesNoMatter(only) ? Decision.of(turn.reports().unclear(said.words())) : decision;
+    }
+
+    /** A script whose subject they name asks what is wrong by itself. */
+    private boolean namesNoMatter(Command command) {
+        if (command instanceof GeneralCommand.Ask
+                || (command instanceof GeneralCommand.AnswerQuestions asked && !asked.isAboutOffice())) {
+            return said.length() == 1
+                    || (said.probability(label -> label.verb() == Verb.UNCLEAR
+                                            || label.kind().equals("chat"))
+                                    >= Thresholds.TO_CHANGE
+                            && !QuestionReader.isKnown(said));
+        }
+        return command instanceof DialogCommand.Start start
+                && start.requests().size() == 1
+                && !said.statesFault()
+                && turn.starts(
+                        start,
+                        script -> script.opensTicket()
+                                && !said.onlyNames(script)
+                                && (script.head().inPassing()
+                                        || (said.length() == 1
+                                                && !start.request().place().named())));
+    }
+}

@@ -1,0 +1,282 @@
+package org.bandeng.interpreter.reading;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+import org.bandeng.chinese.MessageText;
+import org.bandeng.chinese.TextPattern;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.CorrectionParser;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.dialog.Script;
+import org.bandeng.dialog.ValueType;
+import org.bandeng.dialog.YesNo;
+import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.OpenQuestion;
+import org.bandeng.interpreter.OptionReader;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Repair;
+import org.bandeng.notification.ChatQuestion;
+
+/** Reads what needs no model: taps, codes, numbers, the scripts' start phrases and the exact words of an answer. */
+public record ExactCommands(Situation situation, Message message) {
+
+    /** The id of a tapped survey choice: rate:TICKET:SCORE. */
+    private static final TextPattern TAPPED_RATING = TextPattern.compile("rate:([0-9]{2,15}):([1-5])");
+
+    private static final TextPattern TAPPED_FEATURE =
+            TextPattern.compile("([a-z-]{1,40}):([0-9]{1,18})(?::(.{0,40}))?");
+
+    /** A longer text that holds a slot's value may say more, so a model reads it. */
+    private static final int LONGEST_BARE_ANSWER = 6;
+
+    /**
+     * Returns the exact readings in the order in which they are tried.
+     *
+     * @param ofFeatures the exact commands that features have recognized in the message
+     */
+    public List<Interpretation> read(List<Command> ofFeatures) {
+        List<Command> confirmed =
+                message.tap().isEmpty() ? new ExactConfirmation(situation, message).read() : List.of();
+        if (!confirmed.isEmpty()) {
+            return List.of(new Interpretation(confirmed, 1, List.of()));
+        }
+        List<Interpretation> readings = Stream.of(
+                        tapped().stream(),
+                        ofFeatures.stream().filter(command -> !isPhrase(command)),
+                        dictated().stream(),
+                        WorkCommandReader.read(message, situation).stream(),
+                        chosenOption().stream(),
+                        ofFeatures.stream().filter(ExactCommands::isPhrase))
+                .flatMap(commands -> commands)
+                .map(Interpretation::exact)
+                .toList();
+        return Stream.concat(readings.stream(), typed().stream()).toList();
+    }
+
+    /** 报名 asks for the list of activities only if it answers no invitation. */
+    private static boolean isPhrase(Command command) {
+        return command instanceof GeneralCommand.Feature feature
+                && feature.trigger() == GeneralCommand.Feature.Trigger.PHRASE;
+    }
+
+    private Optional<Command> tapped() {
+        Matcher rating = TAPPED_RATING.matcher(message.tap());
+        if (rating.matches()) {
+            return Optional.of(new GeneralCommand.TapRating(rating.group(1), Integer.parseInt(rating.group(2))));
+        }
+        if (message.tap().startsWith("answer:") && situation.dialog().top() != null) {
+            return Optional.of(new DialogCommand.Answer(message.words()));
+        }
+        return ofId(message.tap(), GeneralCommand.Feature.Trigger.TAP);
+    }
+
+    /** Reads the id of a feature's button or QR code: NAME:NUMBER or NAME:NUMBER:WORDS. */
+    public static Optional<Command> ofId(String id, GeneralCommand.Feature.Trigger trigger) {
+        Matcher parts = TAPPED_FEATURE.matcher(id);
+        return parts.matches()
+                ? Optional.of(new GeneralCommand.Feature(
+                        parts.group(1),
+                        trigger,
+                        Long.parseLong(parts.group(2)),
+                        Objects.requireNonNullElse(parts.group(3), ""),
+                        "",
+                        ""))
+                : Optional.empty();
+    }
+
+    private List<OpenQuestion.OfFeature> featureQuestions() {
+        return situation.questions().stream()
+                .filter(question -> !message.tap().contains(":"))
+                .filter(OpenQuestion.OfFeature.class::isInstance)
+                .map(OpenQuestion.OfFeature.class::cast)
+                .toList();
+    }
+
+    private List<Command> dictated() {
+        return featureQuestions().stream()
+                .filter(question -> question.question().type() == ChatQuestion.Type.DICTATION)
+                .<Command>map(question -> GeneralCommand.AnswerFeature.inWords(question, message.text()))
+                .toList();
+    }
+
+    /** Finds the feature's question of which the text is just an option. One that the text mentions comes first. */
+    private Optional<Command> chosenOption() {
+        String text = message.text();
+        List<OpenQuestion.OfFeature> open = featureQuestions();
+        boolean mentionsOne = open.stream().anyMatch(question -> new OptionReader(question).isMentionedIn(text));
+        for (OpenQuestion.OfFeature question : open) {
+            OptionReader reader = new OptionReader(question);
+            if (question.question().unclear() != null
+                    && question.recency() == OpenQuestion.Recency.ADJACENT
+                    && situation.texts().isListed("not-meant", text)) {
+                return Optional.of(new GeneralCommand.Feature(
+                        GeneralCommand.Feature.NOT_MEANT,
+                        GeneralCommand.Feature.Trigger.EXACT,
+                        0,
+                        question.question().unclear(),
+                        "",
+                        ""));
+            }
+            Optional<OptionReader.Match> match = reader.match(text)
+                    .filter(found -> found.comment().isEmpty())
+                    .filter(found -> !mentionsOne || reader.isMentionedIn(text) || reader.takesStance());
+            if (match.isPresent()) {
+                return Optional.of(GeneralCommand.AnswerFeature.of(question, match.get(), text));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<Interpretation> typed() {
+        ExactTicketCommands tickets = new ExactTicketCommands(situation, message);
+        return new ScheduleBuilder(situation, message)
+                .exact()
+                .or(this::otherMatter)
+                .map(Interpretation::exact)
+                .or(tickets::withdrawal)
+                .or(() -> new RepairReader(situation, message).read().map(Interpretation::exact))
+                .or(() -> started().map(Interpretation::exact))
+                .map(List::of)
+                .or(() -> navigation().map(command -> List.of(Interpretation.exact(command))))
+                .or(tickets::ratingOrNumber)
+                .or(() -> bareAnswer().or(this::wordless).map(command -> List.of(Interpretation.exact(command))))
+                .orElse(List.of());
+    }
+
+    /** At the question whether it is a neighbour's matter, 另一件事 is the answer. */
+    private Optional<Command> otherMatter() {
+        if (!situation.texts().isListed(Repair.OTHER_MATTER, message.text())
+                || situation
+                        .openAlarm()
+                        .filter(any -> situation.emergency() != null)
+                        .isPresent()
+                || situation.isAsking(asked -> asked.type().equals("join"))) {
+            return Optional.empty();
+        }
+        return Optional.of(Optional.ofNullable(situation.latest())
+                .filter(last -> !last.otherMatter().isEmpty() && last.age().compareTo(Subject.OURS) <= 0)
+                .map(last -> new ReportBuilder(situation, message).apart(last.otherMatter()))
+                .orElseGet(() -> new GeneralCommand.Unclear(Input.Words.of(""))));
+    }
+
+    /** In a dialog, only a phrase of a script that may interrupt counts. Any other may be the answer. */
+    private Optional<Command> started() {
+        Script script = situation.scripts().startedBy(message.written()).orElse(null);
+        if (script == null) {
+            return Optional.empty();
+        }
+        Set<String> events = script.head().events();
+        Situation.Emergency open = situation.emergency();
+        boolean ownBusiness = script.opensTicket() || script.head().interrupts();
+        if (open != null
+                && !open.calledOff()
+                && (events.contains("emergency") || !(ownBusiness || events.contains("thanks")))) {
+            // 喂 and another 救命 ask whether anybody is coming.
+            return Optional.of(new EmergencyBuilder(situation, message).update(open, "hurry", false));
+        }
+        if (events.contains("emergency")) {
+            return Optional.of(new EmergencyBuilder(situation, message).alarm(message.alarm(), message.text()));
+        }
+        if (situation.askingScript().filter(asking -> !asking.isFallback()).isPresent()
+                && !script.head().interrupts()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                situation.sender().withStaff() && !ownBusiness
+                        ? new GeneralCommand.MessageToStaff()
+                        : new ReportBuilder(situation, message).start(script, message.words()));
+    }
+
+    private Optional<Command> navigation() {
+        Predicate<String> says =
+                command -> situation.scripts().standardReplies().isCommand(command, message.text());
+        OpenQuestion.OfDialog asked = situation.dialogQuestion().orElse(null);
+        Input.Words words = message.words();
+        if (says.test("cancel")) {
+            return Optional.of(
+                    asked != null && asked.context().optional()
+                            ? new DialogCommand.Skip(words)
+                            : new DialogCommand.Cancel(words));
+        }
+        // Whoever cannot name the place of an emergency must not be asked on and on.
+        if (situation.isAskedBy("emergency") && AnswerPatterns.isRefusal(message.text())) {
+            return Optional.of(new DialogCommand.Skip(words));
+        }
+        if (says.test("resume") && (asked == null || !asked.isFilledBy(words))) {
+            return Optional.of(new DialogCommand.Resume(words));
+        }
+        if (asked != null && says.test("back")) {
+            return Optional.of(new DialogCommand.Back(words));
+        }
+        return asked != null && says.test("restart") ? Optional.of(new DialogCommand.Restart(words)) : Optional.empty();
+    }
+
+    /** An assignee who is asked about the work can write anything, also about a fire. */
+    private Optional<Command> bareAnswer() {
+        Input.Words words = message.words();
+        return situation
+                .dialogQuestion()
+                .filter(asked ->
+                        (situation.isAskedBy("work") && !mayProposeVisit(asked, words)) || isBareValue(asked, words))
+                .map(asked -> isVisitForJob(words)
+                        ? new DialogCommand.RepeatQuestion(words)
+                        : new AnswerBuilder(situation, message).toDialog(words));
+    }
+
+    /** 1013 明天3点上门 may be typed past the question why a job cannot be done. As the answer, it would end that job. */
+    private boolean isVisitForJob(Input.Words words) {
+        return words.analysis().time() != null
+                && situation.tickets().stream()
+                        .anyMatch(job -> job.isAssigned() && words.text().startsWith(job.number()));
+    }
+
+    /** An assignee who is asked for a job, and names a time, may have gone on to a visit. */
+    private static boolean mayProposeVisit(OpenQuestion.OfDialog asked, Input.Words words) {
+        return asked.type().equals("ticket") && words.analysis().time() != null;
+    }
+
+    private static boolean isBareValue(OpenQuestion.OfDialog asked, Input.Words words) {
+        String text = words.text();
+        PlaceMatch place = words.place();
+        if (asked.isForPlace()) {
+            return AnswerPatterns.ordinal(text) > 0
+                    || (!place.places().isEmpty()
+                            && CorrectionParser.parse(text).isEmpty()
+                            && !AnswerPatterns.saysMoreThan(text, place.one().name()));
+        }
+        boolean bare = AnswerPatterns.normalize(text).length() <= LONGEST_BARE_ANSWER
+                || text.chars().noneMatch(Character::isLetter);
+        return (asked.context().optional() && AnswerPatterns.isRefusal(text))
+                || (bare && !place.named() && CorrectionParser.parse(text).isEmpty() && asked.isFilledBy(words))
+                || AnswerPatterns.ordinal(text) > 0
+                || (asked.slot().type() == ValueType.FLAG && (YesNo.isYes(text) || YesNo.isNo(text)));
+    }
+
+    private Optional<Command> wordless() {
+        if (MessageText.hasWords(message.written())) {
+            return Optional.empty();
+        }
+        if (situation.dialogQuestion().isPresent()) {
+            return Optional.of(new DialogCommand.RepeatQuestion(Input.Words.of("")));
+        }
+        if (situation.sender().withStaff()) {
+            return Optional.of(new GeneralCommand.MessageToStaff());
+        }
+        return situation
+                .scripts()
+                .forEvent("thanks")
+                .filter(script -> message.isGesture())
+                .map(script -> new ReportBuilder(situation, message).start(script, message.words()))
+                .or(() -> Optional.of(new GeneralCommand.Unreadable()));
+    }
+}

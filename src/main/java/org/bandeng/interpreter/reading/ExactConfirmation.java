@@ -1,0 +1,129 @@
+package org.bandeng.interpreter.reading;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.dialog.YesNo;
+import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.OpenQuestion;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.nlu.danger.AlarmDenial;
+
+/** Reads the exact answers to a confirmation. A yes returns the commands that were waiting. */
+public record ExactConfirmation(Situation situation, Message message) {
+
+    private static final String BESIDE_NUMBERS = "撤回和跟第个号编是就了吧";
+
+    private static final Pattern SEPARATORS = Pattern.compile("\\D+");
+
+    /** Returns no command if no confirmation is open, or the text is no exact answer. */
+    List<Command> read() {
+        if (!(situation.question(OpenQuestion.Source.CONFIRMATION).orElse(null)
+                instanceof OpenQuestion.OfConfirmation open)) {
+            return List.of();
+        }
+        Confirmation asked = open.waiting();
+        List<String> chosen = asked.tickets().size() > 1 ? chosen(asked.tickets()) : List.of();
+        if (!chosen.isEmpty()) {
+            return waiting(asked.withTickets(chosen));
+        }
+        Command again = new GeneralCommand.AskAgain(asked, asked.tickets());
+        return switch (answer(message.text(), asked.kind(), situation.texts())) {
+            case YES -> asked.tickets().size() > 1 || affirmsSafety(asked) ? List.of(again) : waiting(asked);
+            case NO -> List.of(new AnswerBuilder(situation, message).denial(asked));
+            case UNCLEAR -> List.of(again);
+            case OTHER -> List.of();
+        };
+    }
+
+    /** The yes in 确定没事了 answers another question than the one that was asked. */
+    private boolean affirmsSafety(Confirmation asked) {
+        String text = AnswerPatterns.normalize(message.text());
+        return asked.kind() == Confirmation.Kind.STILL_DANGER
+                && situation.texts().listed("no-danger").anyMatch(text::endsWith)
+                && AlarmDenial.saysSafe(message.text(), message.analyses());
+    }
+
+    public static YesNo answer(String text, Confirmation.Kind kind, NotificationTexts texts) {
+        return kind == Confirmation.Kind.DANGER || kind == Confirmation.Kind.STILL_DANGER
+                ? YesNo.toDanger(text, texts)
+                : YesNo.toConfirmation(text, kind.code(), texts);
+    }
+
+    /** Returns the listed tickets that the text selects by position, by number or as a whole. */
+    private List<String> chosen(List<String> listed) {
+        String text = message.text();
+        if (AnswerPatterns.hasQuestionMark(text)) {
+            return List.of();
+        }
+        if (situation.texts().isListed("all", text)) {
+            return listed;
+        }
+        // 两个 means both, and 1别撤 the opposite of 1.
+        int position = text.contains("两") ? 0 : AnswerPatterns.ordinal(text);
+        boolean numbersOnly =
+                text.codePoints().filter(Character::isLetter).allMatch(sign -> BESIDE_NUMBERS.indexOf(sign) >= 0);
+        List<String> named = position > 0
+                ? List.of(String.valueOf(position))
+                : SEPARATORS
+                        .splitAsStream(numbersOnly ? text : "")
+                        .filter(each -> !each.isEmpty())
+                        .distinct()
+                        .toList();
+        List<String> numbers = named.stream()
+                .map(each -> each.length() == 1 && each.charAt(0) > '0' && each.charAt(0) - '0' <= listed.size()
+                        ? listed.get(each.charAt(0) - '1')
+                        : each)
+                .toList();
+        return listed.containsAll(numbers) && !message.place().named() ? numbers : List.of();
+    }
+
+    private List<Command> waiting(Confirmation asked) {
+        Input.Words words = Input.Words.of(asked.words());
+        Stream<KnownTicket> tickets = asked.tickets().stream().flatMap(number -> situation.ticket(number).stream());
+        return switch (asked.kind()) {
+            case WITHDRAW ->
+                tickets.<Command>map(ticket -> new FollowUpCommand.Withdraw(ticket, words))
+                        .toList();
+            case SOLVED ->
+                tickets.<Command>map(ticket -> new FollowUpCommand.Fixed(
+                                ticket, Input.Words.of(situation.texts().render("solved-note", Map.of()))))
+                        .toList();
+            case RESTORE ->
+                tickets.<Command>map(ticket -> new FollowUpCommand.Restore(ticket, words))
+                        .toList();
+            case TODAY ->
+                tickets.<Command>map(ticket -> new FollowUpCommand.RaisePriority(
+                                ticket, Input.Words.of(situation.texts().render("today-note", Map.of()))))
+                        .toList();
+            case REPAIR -> new RepairReader(situation, message).chosen(asked);
+            case RELOCATE ->
+                tickets.flatMap(ticket ->
+                                moved(ticket, Clause.of(situation, message).read(asked.words())).stream())
+                        .toList();
+            case ABANDON -> List.of(new DialogCommand.Cancel(words));
+            case DANGER -> List.of(new AnswerBuilder(situation, message).confirmedAlarm(asked));
+            case STILL_DANGER -> List.of(new EmergencyBuilder(situation, message).stillInDanger());
+            case WORK ->
+                List.of(new GeneralCommand.Work(asked.detail(), asked.tickets().get(0), asked.words(), true));
+        };
+    }
+
+    private List<Command> moved(KnownTicket ticket, Clause words) {
+        return words.placeChange(ticket)
+                .map(change -> change.commands(ticket, words.words()))
+                .orElseGet(() -> List.of(new FollowUpCommand.Relocate(
+                        ticket, words.words().at(message.correctedPlace(words.text(), ticket)))));
+    }
+}

@@ -1,0 +1,36 @@
+package org.bandeng.interpreter.reading;
+
+import java.util.List;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.Label;
+
+/**
+ * One reading of a message.
+ *
+ * @param commands may be built only when they are read, so a rule checks its cheaper conditions first
+ * @param probability from 0 to 1
+ * @param labels what a model has chosen; empty if the message is a tap or an exact command, and so no guess
+ */
+public record Interpretation(List<Command> commands, double probability, List<Label> labels) {
+
+    /** The probability of an exact command that fits several tickets, or may answer something else. */
+    static final double AMBIGUOUS = 0.5;
+
+    public Interpretation {
+        commands = commands instanceof DeferredCommands ? commands : List.copyOf(commands);
+        labels = List.copyOf(labels);
+    }
+
+    public static Interpretation exact(Command command) {
+        return new Interpretation(List.of(command), 1, List.of());
+    }
+
+    /** Returns whether the handler of its first command may find that it does not apply. */
+    public boolean mayDecline() {
+        return !commands.isEmpty() && commands.get(0).mayDecline();
+    }
+
+    public boolean isExact() {
+        return labels.isEmpty();
+    }
+}

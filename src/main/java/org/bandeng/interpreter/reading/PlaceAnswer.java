@@ -1,0 +1,103 @@
+package org.bandeng.interpreter.reading;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.bandeng.community.Place;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.NeighbourComplaint;
+import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.interpreter.HomeAddress;
+import org.bandeng.interpreter.KnownPlace;
+import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.MessageReader;
+import org.bandeng.interpreter.OpenQuestion;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.EarlierPlace;
+import org.bandeng.interpreter.clause.PlaceHint;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.nlu.place.PlaceReading;
+
+/** Completes the answer to a report's question for the place with the unit, floor or room that was named before. */
+public record PlaceAnswer(Situation situation, Message message, OpenQuestion.OfDialog asked) {
+
+    /** 五楼, 2单元 and 302 could be in any building. */
+    private static final Pattern WITHOUT_BUILDING =
+            Pattern.compile("[就在是]{0,2}(?=[0-9一二三四五六七八九十])(?:[0-9一二三四五六七八九]单元)? ?(?:[0-9一二三四五六七八九十]{1,3}[楼层])?"
+                    + "(?:[0-9]{1,2}0[1-9]室?)?[的啊呀。]?");
+
+    /** Returns the command for words that answer a script's question, whatever it asks for. */
+    public static Command of(Situation situation, Message message, Input.Words words) {
+        return situation
+                .dialogQuestion()
+                .filter(asked -> asked.isForPlace() && situation.isTakingReport())
+                .map(asked -> new PlaceAnswer(situation, message, asked).command(words))
+                .orElseGet(() -> new DialogCommand.Answer(words));
+    }
+
+    private Command command(Input.Words words) {
+        PlaceMatch said = words.place();
+        if (said.places().isEmpty()
+                && asked.context().tries() == 0
+                && asked.context().offered().isEmpty()
+                && WITHOUT_BUILDING.matcher(words.text()).matches()) {
+            return EarlierPlace.inTalk(situation, message.reader())
+                    .filter(EarlierPlace::isIndoors)
+                    .flatMap(earlier ->
+                            earlier.sharedWith(Clause.of(situation, message).read(words), asked.script()))
+                    .map(place -> answer(words, place))
+                    .orElseGet(() -> new DialogCommand.AddDetail(words));
+        }
+        return answer(words, said.isOne() ? completed(said, words.text()) : said);
+    }
+
+    private PlaceMatch completed(PlaceMatch said, String text) {
+        MessageReader reader = message.reader();
+        Place named = reader.placeWithId(said.one().value());
+        if (named == null || !KnownPlace.isIndoors(named) || HomeAddress.isOutdoors(text)) {
+            return said;
+        }
+        PlaceReading opening = reader.understanding().place(asked.opening(), reader.directory(), named);
+        Place place = opening.places().size() == 1
+                        && reader.directory().isWithin(opening.places().get(0), named)
+                ? opening.places().get(0)
+                : named;
+        String own = new KnownPlace(reader, named, said.one().name()).detail();
+        return new PlaceMatch(
+                MessageReader.only(place, own.isEmpty() ? earlierDetail(place) : own)
+                        .places(),
+                said.complete() || !place.equals(named),
+                true);
+    }
+
+    /** A room beside a neighbour's doings or a problem outside the flat may be the resident's own. */
+    private String earlierDetail(Place place) {
+        MessageReader reader = message.reader();
+        String partial = new KnownPlace(
+                        reader,
+                        reader.buildingOf(place),
+                        asked.context().coarse().text())
+                .detail();
+        String detail = partial.isEmpty() ? reader.detailAt(place, asked.opening()) : partial;
+        boolean complains =
+                NeighbourComplaint.in(asked.script(), asked.opening()).isPresent();
+        boolean outside = List.of(PlaceHint.ELSEWHERE, PlaceHint.BUILDING, PlaceHint.GROUNDS)
+                .contains(PlaceHint.in(asked.opening()));
+        return (complains || (outside && detail.chars().allMatch(Character::isDigit))) && !detail.endsWith("层")
+                ? ""
+                : detail;
+    }
+
+    /** The reports that wait behind this one get the place too, so that nobody has to name it twice. */
+    private Command answer(Input.Words words, PlaceMatch place) {
+        List<Input.Words> waiting = EarlierPlace.of(message.reader(), place, asked.script(), asked.opening()).stream()
+                .filter(any -> place.isClear())
+                .flatMap(earlier -> situation.dialog().queued().stream()
+                        .map(request ->
+                                earlier.waiting(Clause.of(situation, message).read(request), request)))
+                .toList();
+        return new DialogCommand.Answer(
+                words.withAnalysis(words.analysis().withPlace(place).withFurtherRequests(waiting)));
+    }
+}

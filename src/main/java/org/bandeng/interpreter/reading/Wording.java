@@ -1,0 +1,61 @@
+package org.bandeng.interpreter.reading;
+
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.bandeng.nlu.privacy.PersonalData;
+
+/**
+ * A text as it is compared with a corrected one.
+ *
+ * @param letters without personal data, addresses, punctuation and particles
+ * @param decisive its characters that deny or ask, in order
+ */
+record Wording(String letters, String decisive) {
+
+    private static final String PARTICLES = "啊呀吧哈嘛啦哦哇哟噢";
+
+    /** One of these turns a sentence into its opposite, or into a question. */
+    private static final String DECISIVE = "不没别未无非勿甭吗么";
+
+    private static final int LETTERS_PER_EDIT = 5;
+    private static final int MAX_EDITS = 3;
+
+    static Wording of(String text) {
+        String letters = only(PersonalData.anonymize(text), sign -> PARTICLES.indexOf(sign) < 0);
+        return new Wording(letters, only(letters, sign -> DECISIVE.indexOf(sign) >= 0));
+    }
+
+    private static String only(String text, IntPredicate wanted) {
+        return text.codePoints()
+                .filter(wanted)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
+    }
+
+    /** Returns the edit distance to nearly the same words; -1 for any others. */
+    int distanceTo(Wording other) {
+        int limit = Math.min(MAX_EDITS, Math.min(letters.length(), other.letters.length()) / LETTERS_PER_EDIT);
+        if (Math.abs(letters.length() - other.letters.length()) > limit || !decisive.equals(other.decisive)) {
+            return -1;
+        }
+        int[] row = IntStream.rangeClosed(0, other.letters.length()).toArray();
+        for (int i = 0; i < letters.length(); i++) {
+            row = nextRow(row, letters.charAt(i), other.letters);
+            if (Arrays.stream(row).allMatch(edits -> edits > limit)) {
+                return -1;
+            }
+        }
+        return row[row.length - 1] <= limit ? row[row.length - 1] : -1;
+    }
+
+    private static int[] nextRow(int[] above, char letter, String other) {
+        int[] row = new int[above.length];
+        row[0] = above[0] + 1;
+        for (int j = 1; j < row.length; j++) {
+            int replaced = above[j - 1] + (other.charAt(j - 1) == letter ? 0 : 1);
+            row[j] = Math.min(replaced, Math.min(above[j], row[j - 1]) + 1);
+        }
+        return row;
+    }
+}

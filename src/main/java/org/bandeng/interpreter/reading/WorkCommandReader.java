@@ -1,0 +1,98 @@
+package org.bandeng.interpreter.reading;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.GeneralCommand;
+
+/** Reads assignees' commands, tapped or typed, such as 接单 or 办结 1013 换了灯泡, and the code that links an account. */
+final class WorkCommandReader {
+
+    /** The id of a tapped choice: work:ACTION:TICKET. */
+    private static final Pattern TAPPED =
+            Pattern.compile("work:(accept|decline|start|resolve|explain|hand-over):([0-9]{2,15})");
+
+    private static final Pattern LINK_CODE =
+            Pattern.compile("(?:绑定|邀请码)(?:[:：\\s]*([A-Za-z2-9]{4}[-— ]?[A-Za-z2-9]{4}))?");
+
+    private static final Map<String, String> ACTIONS = actionsByWord();
+
+    /** Command words that residents do not use with another meaning. */
+    private static final Set<String> UNAMBIGUOUS_WORDS =
+            Set.of("我的任务", "待办", "我的单", "接单", "退回", "退单", "转派", "转单", "写进展", "等居民", "等配件", "等别的单位", "办结");
+
+    /**
+     * Matches 办结; 办结 1013 换了灯泡; 办结，换了灯泡. A number with a unit is not a ticket number. Ticket numbers have at least four
+     * digits, and so long a number can only be a room, a date or an amount: 1013楼道 names no floor.
+     */
+    static final Pattern COMMAND = Pattern.compile(
+            """
+            (?<word>%s)了?(?:
+              [\\s:：,，。]*(?:编号|工单号?|单号)?[\\s:：\\#＃]*
+              (?<number>\\d{4,15}+|\\d{2,3}+(?![-.号楼栋幢层单月日点天个分小件]))
+              (?!\\d|室(?![内外])|户(?!外)|[年米元块]|[-.]\\d+[-.米元块])
+              (?:[-.]|号(?:工?单(?!元))?)?[\\s:：,，。、]*(?<told>.{0,300})
+              |[\\s:：,，。]+(?<words>\\S.{0,299}))?""".formatted(String.join("|", ACTIONS.keySet())),
+            Pattern.DOTALL | Pattern.COMMENTS | Pattern.UNICODE_CHARACTER_CLASS);
+
+    private WorkCommandReader() {}
+
+    private static Map<String, String> actionsByWord() {
+        Map<String, String> actions = new LinkedHashMap<>();
+        BiConsumer<String, List<String>> add = (action, words) -> words.forEach(word -> actions.put(word, action));
+        add.accept("list", List.of("我的任务", "任务", "待办", "我的单"));
+        add.accept("accept", List.of("接单", "我接", "我来"));
+        add.accept("decline", List.of("退回", "退单"));
+        add.accept("hand-over", List.of("转派", "转给别人", "转单"));
+        add.accept("start", List.of("开始", "出发", "开始办", "接着办"));
+        add.accept("note", List.of("进展", "写进展"));
+        add.accept("wait-resident", List.of("等居民"));
+        add.accept("wait-parts", List.of("等配件"));
+        add.accept("wait-office", List.of("等别的单位", "等单位"));
+        add.accept("resolve", List.of("办结", "办好了", "完成", "修好了"));
+        add.accept("explain", List.of("办不了", "不能办"));
+        return actions;
+    }
+
+    /** Returns empty if the message is no such command. For senders who are not staff, the words have no special meaning. */
+    static Optional<Command> read(Message message, Situation situation) {
+        Matcher code = LINK_CODE.matcher(message.text());
+        if (code.matches()) {
+            return Optional.of(new GeneralCommand.LinkAccount(Objects.requireNonNullElse(code.group(1), "")
+                    .replace('—', '-')
+                    .replace(' ', '-')));
+        }
+        if (!situation.sender().staff()) {
+            return Optional.empty();
+        }
+        Matcher tapped = TAPPED.matcher(message.tap());
+        if (tapped.matches()) {
+            return Optional.of(new GeneralCommand.Work(tapped.group(1), tapped.group(2), "", true));
+        }
+        Matcher typed = COMMAND.matcher(message.text());
+        return typed.matches() ? typed(typed, situation.isAskedBy("work")) : Optional.empty();
+    }
+
+    private static Optional<Command> typed(Matcher typed, boolean asked) {
+        String action = Objects.requireNonNull(ACTIONS.get(typed.group("word")));
+        if (typed.group("number") != null) {
+            return Optional.of(new GeneralCommand.Work(
+                    action, typed.group("number"), typed.group("told").strip(), true));
+        }
+        boolean certain = UNAMBIGUOUS_WORDS.contains(typed.group("word"));
+        String words = Objects.requireNonNullElse(typed.group("words"), "").strip();
+        // 修好了 may also answer the question about the result, and residents say 修好了，谢谢.
+        return (words.isEmpty() ? asked : !certain)
+                ? Optional.empty()
+                : Optional.of(new GeneralCommand.Work(action, "", words, certain));
+    }
+}

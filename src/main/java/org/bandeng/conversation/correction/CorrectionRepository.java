@@ -57,6 +57,15 @@ public class CorrectionRepository {
                                 row.ticketId)));
     }
 
+    /** Returns what the bot made of a sender's last message; empty if it has not interpreted that. */
+    public Mono<StoredInterpretation> ofLastMessage(String openId) {
+        return sql.queryFirst(String.class, """
+                        select coalesce(m.interpretation, '') from message m join resident r on r.id = m.resident_id
+                        where r.open_id = $1 and m.direction = 'in' order by m.id desc limit 1""", openId)
+                .filter(json -> !json.isEmpty())
+                .flatMap(json -> Mono.justOrEmpty(StoredInterpretation.parse(json)));
+    }
+
     /** Stores a correction in the caller's transaction. It replaces what was learned from the message before. */
     public Mono<Void> add(long message, CommandSummary command, Optional<LabelledTurn> turn, StaffId staff) {
         return withdraw(message)

@@ -48,7 +48,8 @@ class InterpretationViews {
             boolean learned,
             boolean correctable,
             String openedTicket,
-            boolean splittable) {}
+            boolean splittable,
+            List<String> rules) {}
 
     /** Returns the views by message id. */
     Mono<Map<Long, View>> of(
@@ -104,6 +105,7 @@ class InterpretationViews {
                         .map(ticket -> ticket.number().toString())
                         .orElse(""),
                 message.mayBeOtherMatter()
-                        && open.stream().noneMatch(ticket -> ticket.words().startsWith(message.text())));
+                        && open.stream().noneMatch(ticket -> ticket.words().startsWith(message.text())),
+                message.interpretation().rules());
     }
 }

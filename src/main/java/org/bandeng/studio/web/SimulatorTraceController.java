@@ -8,6 +8,7 @@ import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
+import org.bandeng.conversation.correction.CorrectionRepository;
 import org.bandeng.conversation.history.DialogHistory;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.ConversationState;
@@ -47,6 +48,7 @@ class SimulatorTraceController {
     private static final int MAX_CATEGORIES = 3;
 
     private final DialogHistory dialogHistory;
+    private final CorrectionRepository interpretations;
     private final PublishedDialogs dialogs;
     private final PlaceRepository places;
     private final JsonMapper json;
@@ -88,7 +90,10 @@ class SimulatorTraceController {
                     model.addAttribute("meanings", last == null ? List.of() : meanings(last, directory));
                     model.addAttribute("turns", turns.size());
                     return "studio/trace";
-                });
+                })
+                .delayUntil(view -> interpretations
+                        .ofLastMessage(openId)
+                        .doOnNext(last -> model.addAttribute("rules", last.rules())));
     }
 
     private List<Meaning> meanings(DialogHistory.Turn turn, PlaceDirectory directory) {

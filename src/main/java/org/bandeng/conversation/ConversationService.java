@@ -4,6 +4,7 @@ import java.time.Duration;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageIntake.Taken;
 import org.bandeng.conversation.inbound.InboundMessage;
+import org.bandeng.conversation.inbound.TurnAdmission;
 import org.bandeng.conversation.reply.HeldUpdates;
 import org.bandeng.conversation.reply.Reply;
 import org.bandeng.conversation.state.LockedConversation;
@@ -13,7 +14,6 @@ import org.bandeng.data.UnitsOfWork;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /** Processes and answers residents' messages, once each and in order. The methods follow a message from top to bottom. */
 @Service
@@ -30,6 +30,7 @@ public class ConversationService {
     private final MessageHandler handler;
     private final HeldUpdates heldUpdates;
     private final TurnRepository turns;
+    private final TurnAdmission admission;
 
     /** Processes a message while its sender is locked. It needs only PostgreSQL, and fails if the message could not be stored. */
     public Mono<Reply> process(InboundMessage received) {
@@ -62,7 +63,7 @@ public class ConversationService {
                     .load(arrival)
                     .flatMap(state -> contexts.of(taken.message(), arrival, state))
                     // Answering takes longer than reading, so free the connection's thread for other work.
-                    .publishOn(Schedulers.parallel())
+                    .publishOn(admission.schedulerFor(taken.message().openId()))
                     .flatMap(context -> arrival.duplicate()
                             ? repeat(context)
                             : answer(arrival, context, first)

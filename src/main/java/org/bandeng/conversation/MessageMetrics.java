@@ -22,6 +22,7 @@ public class MessageMetrics implements HealthIndicator {
     private static final Duration FAILURE_WINDOW = Duration.ofMinutes(1);
 
     private final Timer duration;
+    private final Timer waiting;
     private final Counter failures;
 
     private final AtomicLong consecutiveFailures = new AtomicLong();
@@ -35,6 +36,9 @@ public class MessageMetrics implements HealthIndicator {
                 .minimumExpectedValue(Duration.ofMillis(1))
                 .maximumExpectedValue(Duration.ofSeconds(20))
                 .register(meters);
+        this.waiting = Timer.builder("bandeng.messages.waiting")
+                .description("How long messages waited for their turn to begin")
+                .register(meters);
         this.failures = Counter.builder("bandeng.messages.failed")
                 .description("Attempts to process a message that failed; the message waits on disk for the next one")
                 .register(meters);
@@ -43,6 +47,10 @@ public class MessageMetrics implements HealthIndicator {
     public void recordSuccess(Duration time) {
         duration.record(time);
         consecutiveFailures.set(0);
+    }
+
+    public void recordWait(Duration time) {
+        waiting.record(time);
     }
 
     public void recordFailure() {

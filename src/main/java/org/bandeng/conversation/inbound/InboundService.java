@@ -39,13 +39,26 @@ public class InboundService {
      * @return the reply to the call; {@link Reply#NONE} if there is none or it is not ready
      */
     public Mono<Reply> receive(InboundMessage message, Duration replyTimeout, DeferredProcessing later) {
-        if (!admission.admits(message, () -> isEmergency(message))) {
-            return spool(message, later, "not-saved");
-        }
+        // The other half of the time is for the turn.
+        return admission
+                .enter(message, replyTimeout.dividedBy(2), () -> isEmergency(message))
+                .timed()
+                .flatMap(admitted -> {
+                    Duration waited = admitted.elapsedSinceSubscription();
+                    Duration left = replyTimeout.minus(waited);
+                    metrics.recordWait(waited);
+                    return admitted.get()
+                            ? answer(message, left.isNegative() ? Duration.ZERO : left, later)
+                            : spool(message, later, "not-saved");
+                })
+                .cache();
+    }
+
+    private Mono<Reply> answer(InboundMessage message, Duration replyTimeout, DeferredProcessing later) {
         // Whichever comes first answers the call: the result or the timeout.
         AtomicBoolean answered = new AtomicBoolean();
         Mono<Reply> work = admission
-                .counted(process(message))
+                .inPlace(process(message))
                 .flatMap(reply -> answered.compareAndSet(false, true)
                         ? Mono.just(reply)
                         : push(reply, message).then(later.markProcessed()).thenReturn(reply))
@@ -67,7 +80,10 @@ public class InboundService {
 
     /** Processes a message that was kept, and pushes the reply. Fails if the message must be kept longer. */
     public Mono<Void> resume(InboundMessage message) {
-        return process(message).flatMap(reply -> push(reply, message)).doOnSuccess(done -> admission.caughtUp(message));
+        return (isEmergency(message) ? Mono.<Void>empty() : admission.giveWay())
+                .then(Mono.defer(() -> process(message)))
+                .flatMap(reply -> push(reply, message))
+                .doOnSuccess(done -> admission.caughtUp(message));
     }
 
     private Mono<Reply> process(InboundMessage message) {

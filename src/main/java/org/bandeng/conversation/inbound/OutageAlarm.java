@@ -16,6 +16,8 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.chinese.Markup;
 import org.bandeng.chinese.MessageText;
 import org.bandeng.community.OpenId;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.emergency.CardAdvice;
 import org.bandeng.dialog.ConversationState;
@@ -24,6 +26,7 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Variables;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.AdviceTopics;
+import org.bandeng.nlu.danger.EmergencyDetector;
 import org.bandeng.nlu.danger.Triage;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.notification.staff.GroupRobot;
@@ -33,7 +36,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
-/** Gives the advice and alerts the staff's chat group when an emergency cannot be registered in time. It uses no store. */
+/** Gives the advice and alerts the staff's chat group when an emergency cannot be registered in time. It waits for no store. */
 @Component
 @RequiredArgsConstructor
 @Slf4j
@@ -52,14 +55,21 @@ public class OutageAlarm {
     private final Cache<OpenId, Boolean> forwarded =
             Caffeine.newBuilder().expireAfterWrite(FORWARD_FOR).build();
 
+    /** The kind of danger by the message's key. An overloaded program asks several times. */
+    private final Cache<String, String> kinds = Caffeine.newBuilder()
+            .maximumSize(10_000)
+            .expireAfterWrite(Duration.ofMinutes(10))
+            .build();
+
     private final PublishedDialogs dialogs;
+    private final PlaceRepository places;
     private final GroupRobot robot;
     private final OfficeSettings community;
     private final Clock clock;
 
     /** Returns whether a message tells of a danger. */
     public boolean isEmergency(InboundMessage message) {
-        return !kindOf(wordsOf(message)).isEmpty();
+        return !kindOf(message).isEmpty();
     }
 
     /** Remembers a message about a registered emergency, so that its card holds if the stores fail later. */
@@ -76,7 +86,7 @@ public class OutageAlarm {
     /** Returns the advice, and alerts the group in the background. Returns empty if the sender is in no emergency. */
     public Optional<String> raise(InboundMessage message) {
         String words = wordsOf(message);
-        String kind = kindOf(words);
+        String kind = kindOf(message);
         Triage known = inDanger.getIfPresent(message.openId());
         if (kind.isEmpty() && known == null) {
             return Optional.empty();
@@ -98,8 +108,20 @@ public class OutageAlarm {
                 .collect(Collectors.joining("\n")));
     }
 
+    private String kindOf(InboundMessage message) {
+        return kinds.get(message.key(), key -> kindOf(wordsOf(message).strip()));
+    }
+
+    /** The names are masked as in a turn, unless the directory would have to be loaded first. */
     private String kindOf(String words) {
-        return words.isBlank() ? "" : dialogs.release().understanding().detectEmergency(words, 0);
+        PlaceDirectory directory =
+                places.directory().onErrorComplete().toFuture().getNow(null);
+        String masked = directory == null
+                ? words
+                : dialogs.release().understanding().forOneTurn().mask(words, directory);
+        return words.isEmpty()
+                ? ""
+                : EmergencyDetector.shipped().detectAhead(masked).kind();
     }
 
     /** Returns what an office's emergency script says before its first action. */

@@ -3,20 +3,48 @@ package org.bandeng.conversation.inbound;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.bandeng.community.OpenId;
 import org.springframework.stereotype.Component;
+import reactor.core.Disposable;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
 
-/** Limits the turns in progress, so that an overloaded program needs no more memory and an emergency waits behind few others. */
+/**
+ * Lets few turns run at once, so that each is quick. Other messages wait in the order of their arrival for as long as their reply can
+ * still be in time. Emergencies overtake them.
+ */
 @Component
 public class TurnAdmission {
 
-    /** Two cores finish so many turns well within WeChat's five seconds. */
-    static final int MAX_TURNS = 256;
+    /** More turns finish no more messages a second. They only slow each other down, and an emergency with them. */
+    static final int MAX_TURNS = 32;
 
+    /** A turn that takes so long waits for a model, a transcription or a lock, and must not keep others from the processor. */
+    private static final Duration STALLED = Duration.ofSeconds(2);
+
+    /** Bounds the memory. No machine that gets so far behind catches up within WeChat's five seconds. */
+    private static final int MAX_WAITING = 5_000;
+
+    private static final int MAX_WITH_VOICE = 2 * MAX_TURNS;
     private static final int MAX_SENDERS = 50_000;
+
+    /** Looking for danger takes processor time, which a short wait is not worth. */
+    private static final Duration SHORT_WAIT = Duration.ofMillis(100);
+
+    /** Kept messages give way to those that can still get their reply in the call, but are never held up for good. */
+    private static final Duration GIVING_WAY = Duration.ofSeconds(1);
+
+    /** Guards itself and {@link #turns}. */
+    private final Set<Waiter> waiting = new LinkedHashSet<>();
 
     private final AtomicInteger turns = new AtomicInteger();
 
@@ -32,45 +60,130 @@ public class TurnAdmission {
             .expireAfterWrite(Duration.ofMinutes(10))
             .build();
 
+    private record Waiter(InboundMessage message, Sinks.One<Boolean> admitted) {}
+
     /** Lets the sender's next messages in, however busy the program is. */
     public void noteEmergency(OpenId sender) {
         inDanger.put(sender, true);
     }
 
+    /** Returns where the sender's turns compute. Those of an emergency stand in no queue behind others. */
+    public Scheduler schedulerFor(OpenId sender) {
+        return isInDanger(sender) ? Schedulers.boundedElastic() : Schedulers.parallel();
+    }
+
+    private boolean isInDanger(OpenId sender) {
+        return inDanger.getIfPresent(sender) != null;
+    }
+
     /**
-     * Returns whether the message is processed now. If not, the caller keeps it and calls {@link #caughtUp} once it is done.
+     * Emits whether the message is processed now. If so, the caller runs its turn {@link #inPlace}. If not, the caller keeps it and
+     * calls {@link #caughtUp} once it is done. The subscriber must not cancel.
      *
-     * @param isEmergency asked only if the message would have to wait
+     * @param isEmergency asked only if the message has to wait
      */
-    boolean admits(InboundMessage message, BooleanSupplier isEmergency) {
-        OpenId sender = message.openId();
-        if ((turns.get() < MAX_TURNS && postponed.getIfPresent(sender) == null)
-                || inDanger.getIfPresent(sender) != null) {
-            return true;
-        }
+    Mono<Boolean> enter(InboundMessage message, Duration patience, BooleanSupplier isEmergency) {
+        return Mono.defer(() -> {
+            Waiter waiter = new Waiter(message, Sinks.one());
+            boolean isPostponed = postponed.getIfPresent(message.openId()) != null;
+            synchronized (waiting) {
+                if ((turns.get() < MAX_TURNS && !isPostponed) || isInDanger(message.openId())) {
+                    turns.incrementAndGet();
+                    return Mono.just(true);
+                }
+                if (isPostponed || waiting.size() >= MAX_WAITING) {
+                    postponed.put(message.openId(), message.key());
+                    waiter.admitted.tryEmitValue(false);
+                } else {
+                    waiting.add(waiter);
+                }
+            }
+            Mono<Boolean> urgent =
+                    Mono.fromSupplier(() -> overtakes(message, isEmergency)).subscribeOn(Schedulers.boundedElastic());
+            return await(waiter, patience, urgent)
+                    .flatMap(admitted -> admitted
+                            ? Mono.just(true)
+                            : urgent.doOnNext(overtakes -> turns.addAndGet(overtakes ? 1 : 0)));
+        });
+    }
+
+    /** The default timer waits in one queue with the turns, and so is late just when it is needed. */
+    private Mono<Boolean> await(Waiter waiter, Duration patience, Mono<Boolean> urgent) {
+        Mono<Boolean> overtaking =
+                Mono.delay(SHORT_WAIT, Schedulers.single()).then(urgent).filter(Boolean::booleanValue);
+        Mono<Boolean> expiry = Mono.delay(patience, Schedulers.single()).thenReturn(false);
+        return waiter.admitted
+                .asMono()
+                .or(Flux.merge(overtaking, expiry)
+                        .next()
+                        .doOnNext(admitted -> settle(waiter, admitted))
+                        .then(Mono.never()));
+    }
+
+    private boolean overtakes(InboundMessage message, BooleanSupplier isEmergency) {
         if (isEmergency.getAsBoolean()) {
-            noteEmergency(sender);
-            return true;
+            noteEmergency(message.openId());
         }
         // Nobody knows yet whether a voice message is a call for help.
-        if (message.content() instanceof InboundMessage.Content.Voice && turns.get() < 2 * MAX_TURNS) {
-            return true;
+        return isInDanger(message.openId())
+                || (message.content() instanceof InboundMessage.Content.Voice && turns.get() < MAX_WITH_VOICE);
+    }
+
+    private void settle(Waiter waiter, boolean admitted) {
+        synchronized (waiting) {
+            if (!waiting.remove(waiter)) {
+                return;
+            }
+            book(waiter, admitted);
         }
-        postponed.put(sender, message.key());
-        return false;
+        waiter.admitted.tryEmitValue(admitted);
+    }
+
+    /** Runs an admitted turn, which keeps its place until it ends or is stalled. */
+    <T> Mono<T> inPlace(Mono<T> turn) {
+        return Mono.using(
+                () -> Mono.delay(STALLED, Schedulers.single())
+                        .doFinally(signal -> leave())
+                        .subscribe(),
+                place -> turn,
+                Disposable::dispose);
+    }
+
+    /** Gives a place to the message that has waited longest. */
+    void leave() {
+        Map<Waiter, Boolean> settled = new LinkedHashMap<>();
+        synchronized (waiting) {
+            turns.decrementAndGet();
+            while (turns.get() < MAX_TURNS && !waiting.isEmpty()) {
+                Waiter next = waiting.iterator().next();
+                waiting.remove(next);
+                boolean admitted = postponed.getIfPresent(next.message.openId()) == null;
+                book(next, admitted);
+                settled.put(next, admitted);
+            }
+        }
+        settled.forEach((waiter, admitted) -> waiter.admitted.tryEmitValue(admitted));
+    }
+
+    private void book(Waiter waiter, boolean admitted) {
+        if (admitted) {
+            turns.incrementAndGet();
+        } else {
+            postponed.put(waiter.message.openId(), waiter.message.key());
+        }
+    }
+
+    /** Completes when a kept message may be taken up. */
+    Mono<Void> giveWay() {
+        return Mono.defer(() -> isBusy() ? Mono.delay(GIVING_WAY).then() : Mono.empty());
     }
 
     /** Returns whether turns wait for the processor, so that work which can wait should. */
     public boolean isBusy() {
-        return turns.get() > MAX_TURNS / 8;
+        return turns.get() >= MAX_TURNS;
     }
 
     void caughtUp(InboundMessage message) {
         postponed.asMap().remove(message.openId(), message.key());
-    }
-
-    /** Counts the turn while it runs. */
-    <T> Mono<T> counted(Mono<T> turn) {
-        return Mono.using(turns::incrementAndGet, count -> turn, count -> turns.decrementAndGet());
     }
 }

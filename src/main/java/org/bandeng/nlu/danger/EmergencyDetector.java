@@ -1,8 +1,12 @@
 package org.bandeng.nlu.danger;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
@@ -78,6 +82,10 @@ public final class EmergencyDetector {
     private final LongMessageModel longMessages;
     private final MessageTimes messageTimes = new MessageTimes();
     private final ClauseTimes times = new ClauseTimes();
+    private final Cache<String, Danger> ahead = Caffeine.newBuilder()
+            .maximumSize(1_000)
+            .expireAfterWrite(Duration.ofMinutes(1))
+            .build();
 
     /** @param examples messages by emergency type; {@code -} means no emergency */
     private EmergencyDetector(Map<String, List<String>> examples) {
@@ -142,6 +150,13 @@ public final class EmergencyDetector {
         return detect(words, new TextAnalyses());
     }
 
+    /** Detects an emergency in a message that waits for its turn, which then need not do so again. */
+    public Danger detectAhead(String words) {
+        TextAnalyses analyses = new TextAnalyses();
+        ahead.put(words, detectAtAnyTime(words, analyses));
+        return detect(words, analyses);
+    }
+
     public Danger detect(String words, TextAnalyses analyses) {
         return analyses.once(this, words, () -> {
             Danger found = detectAtAnyTime(words, analyses);
@@ -193,7 +208,11 @@ public final class EmergencyDetector {
     }
 
     private Danger detectAtAnyTime(String words, TextAnalyses analyses) {
-        return analyses.once(Danger.class, words, () -> detectBySignOrModel(words, analyses));
+        return analyses.once(
+                Danger.class,
+                words,
+                () -> Objects.requireNonNullElseGet(
+                        ahead.getIfPresent(words), () -> detectBySignOrModel(words, analyses)));
     }
 
     private Danger detectBySignOrModel(String message, TextAnalyses analyses) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.IntStream;
 import org.bandeng.community.OpenId;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.support.ResidentTickets;
@@ -12,9 +13,6 @@ import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.Test;
-import reactor.core.Disposable;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
 /** While as many turns are in progress as the program allows, ordinary messages wait on disk and emergencies do not. */
 class OverloadIT {
@@ -29,9 +27,9 @@ class OverloadIT {
         TestResident refused = TestResident.of(program);
         assertThat(earlier.says("着火了")).contains("119");
         TurnAdmission admission = program.bean(TurnAdmission.class);
-        Disposable others = Flux.range(0, TurnAdmission.MAX_TURNS)
-                .flatMap(turn -> admission.counted(Mono.never()), TurnAdmission.MAX_TURNS)
-                .subscribe();
+        IntStream.range(0, TurnAdmission.MAX_TURNS).forEach(turn -> admission
+                .enter(greeting("oOther" + turn), Duration.ofSeconds(30), () -> false)
+                .block());
         try {
             assertThat(reporter.says("我家厨房的水龙头坏了，一直滴水")).contains("已经存下，不用再发");
             assertThat(reporter.says("11号楼2单元601")).contains("已经存下，不用再发");
@@ -45,21 +43,25 @@ class OverloadIT {
                             .asString()
                             .contains("11号楼2单元601"));
         } finally {
-            others.dispose();
+            IntStream.range(0, TurnAdmission.MAX_TURNS).forEach(turn -> admission.leave());
         }
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(reporter.says("查进度")).contains("11号楼2单元"));
         assertThat(refused.says("你好")).isNotEmpty().doesNotContain("存下");
     }
 
-    private String sendsToAFullDisk(TestResident sender) {
-        InboundMessage message = new InboundMessage(
-                new OpenId(sender.openId()),
+    static InboundMessage greeting(String openId) {
+        return new InboundMessage(
+                new OpenId(openId),
                 TestResident.ACCOUNT,
-                sender.openId(),
+                openId,
                 Instant.EPOCH,
                 MessagingWindow.MESSAGE,
                 new InboundMessage.Content.Text("你好", ""));
+    }
+
+    private String sendsToAFullDisk(TestResident sender) {
+        InboundMessage message = greeting(sender.openId());
         return program.bean(InboundService.class)
                 .receive(message, Duration.ofSeconds(4), DeferredProcessing.NONE)
                 .block()

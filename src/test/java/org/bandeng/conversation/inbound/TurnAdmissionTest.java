@@ -1,0 +1,92 @@
+package org.bandeng.conversation.inbound;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bandeng.conversation.inbound.OverloadIT.greeting;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import reactor.core.Disposable;
+import reactor.core.publisher.Mono;
+
+/** All places are taken when each test begins. */
+class TurnAdmissionTest {
+
+    private static final Duration LONG = Duration.ofMinutes(5);
+
+    private final TurnAdmission admission = new TurnAdmission();
+
+    @BeforeEach
+    void takeAllPlaces() {
+        for (int turn = 0; turn < TurnAdmission.MAX_TURNS; turn++) {
+            assertThat(enter("oOther" + turn, LONG, false)).isCompletedWithValue(true);
+        }
+    }
+
+    @Test
+    void aFreePlaceGoesToTheLongestWait() {
+        CompletableFuture<Boolean> first = enter("oFirst", LONG, false);
+        CompletableFuture<Boolean> second = enter("oSecond", LONG, false);
+
+        admission.leave();
+
+        assertThat(first).isCompletedWithValue(true);
+        assertThat(second).isNotDone();
+    }
+
+    @Test
+    void anEmergencyOvertakesAndSoDoesItsAddress() {
+        CompletableFuture<Boolean> lamp = enter("oLamp", LONG, false);
+
+        assertThat(enter("oFire", LONG, true).join()).isTrue();
+        assertThat(enter("oFire", LONG, false)).isCompletedWithValue(true);
+        assertThat(lamp).isNotDone();
+    }
+
+    @Test
+    void anEmergencyIsNeverKeptForLackOfTime() {
+        assertThat(enter("oFire", Duration.ZERO, true).join()).isTrue();
+    }
+
+    @Test
+    void aLaterMessageStaysBehindOneThatWasKept() {
+        CompletableFuture<Boolean> later = enter("oLamp", LONG, false);
+        CompletableFuture<Boolean> neighbour = enter("oNeighbour", LONG, false);
+        assertThat(enter("oLamp", Duration.ZERO, false).join()).isFalse();
+
+        admission.leave();
+
+        assertThat(later.join()).isFalse();
+        assertThat(neighbour).isCompletedWithValue(true);
+    }
+
+    @Test
+    void aKeptMessageTakesNoPlace() {
+        assertThat(enter("oLamp", Duration.ZERO, false).join()).isFalse();
+
+        admission.leave();
+
+        assertThat(enter("oNeighbour", LONG, false)).isCompletedWithValue(true);
+        assertThat(enter("oThird", LONG, false)).isNotDone();
+    }
+
+    @Test
+    void aTurnGivesUpItsPlaceOnceWhenItEndsOrStalls() {
+        CompletableFuture<Boolean> first = enter("oFirst", LONG, false);
+        CompletableFuture<Boolean> second = enter("oSecond", LONG, false);
+        CompletableFuture<Boolean> third = enter("oThird", LONG, false);
+
+        admission.inPlace(Mono.empty()).block();
+        assertThat(first).isCompletedWithValue(true);
+        Disposable stalled = admission.inPlace(Mono.never()).subscribe();
+        assertThat(second.join()).isTrue();
+        stalled.dispose();
+
+        assertThat(third).isNotDone();
+    }
+
+    private CompletableFuture<Boolean> enter(String sender, Duration patience, boolean emergency) {
+        return admission.enter(greeting(sender), patience, () -> emergency).toFuture();
+    }
+}

@@ -60,6 +60,10 @@ final class ReplayedResidents {
         }
     }
 
+    void fire(Webhook webhook) throws IOException {
+        webhook.post(TestResident.at(""), pick(places, begun.getAndIncrement()) + " 楼道里着火了");
+    }
+
     private static String report(int i) {
         return pick(REPORTS, i) + "，" + pick(ENDINGS, i);
     }

@@ -1,5 +1,6 @@
 package org.bandeng.bench;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -7,9 +8,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.bandeng.support.TestResident;
 
-/** What the senders got back in one part of a benchmark. A bare acknowledgement or an apology for a fault is no reply. */
+/** What the senders got back in one part of a benchmark. A bare acknowledgement or an apology for a fault is no reply, nor is one after five seconds. */
 final class Replies {
 
+    private static final Duration WECHAT_WAITS = Duration.ofSeconds(5);
     private static final Pattern NUMBER = Pattern.compile("编号 [0-9]");
 
     /** The notices busy, kept, danger-kept, system-slow and not-saved. */
@@ -17,6 +19,7 @@ final class Replies {
 
     private final List<Long> nanos = new ArrayList<>();
     private final Set<String> numbers = new HashSet<>();
+    private final Set<String> kept = new HashSet<>();
     private int real;
 
     static boolean isReceipt(String reply) {
@@ -24,9 +27,12 @@ final class Replies {
     }
 
     /** Notes the reply to a call that began at this {@link System#nanoTime}, and returns it. */
-    synchronized String add(long began, String reply) {
-        nanos.add(System.nanoTime() - began);
-        if (!reply.isEmpty() && !FAULT.matcher(reply).find()) {
+    synchronized String add(long began, String openId, String reply) {
+        long took = System.nanoTime() - began;
+        nanos.add(took);
+        if (reply.isEmpty() || FAULT.matcher(reply).find()) {
+            kept.add(openId);
+        } else if (took < WECHAT_WAITS.toNanos()) {
             real++;
         }
         if (isReceipt(reply)) {
@@ -49,5 +55,10 @@ final class Replies {
 
     synchronized double millisAt(int percentile) {
         return nanos.stream().sorted().toList().get((nanos.size() - 1) * percentile / 100) / 1e6;
+    }
+
+    /** Returns the senders who have to get their reply by a push. */
+    synchronized Set<String> kept() {
+        return Set.copyOf(kept);
     }
 }

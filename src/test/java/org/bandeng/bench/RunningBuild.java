@@ -78,6 +78,15 @@ final class RunningBuild implements AutoCloseable {
         return ProcessorTime.of(process.toHandle(), postgreSql.getParent());
     }
 
+    /** Returns the most memory that the JVM has held so far. Needs Linux. */
+    String memory() throws IOException {
+        String peak = Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
+                .filter(line -> line.startsWith("VmHWM"))
+                .findFirst()
+                .orElseThrow();
+        return "at most %d MB resident".formatted(Long.parseLong(peak.replaceAll("\\D", "")) / 1024);
+    }
+
     private List<String> postmaster() throws IOException {
         return Files.readAllLines(postgreSql.resolve("data/postmaster.pid"));
     }

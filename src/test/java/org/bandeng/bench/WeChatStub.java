@@ -1,7 +1,9 @@
 package org.bandeng.bench;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import reactor.core.publisher.Mono;
+import java.util.regex.Pattern;
 import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
 
@@ -11,15 +13,27 @@ final class WeChatStub {
     private static final String ACCEPTED =
             "{\"errcode\":0,\"errmsg\":\"ok\",\"access_token\":\"t\",\"expires_in\":7200,\"msgid\":";
 
+    private static final Pattern RECIPIENT = Pattern.compile("\"touser\":\"([^\"]+)");
+
+    private final Set<String> recipients = ConcurrentHashMap.newKeySet();
     private final AtomicLong pushes = new AtomicLong();
     private final DisposableServer server = HttpServer.create()
             .host("127.0.0.1")
             .port(0)
-            .handle((request, response) ->
-                    response.header("Content-Type", "application/json").sendString(Mono.just(answer(request.uri()))))
+            .handle((request, response) -> response.header("Content-Type", "application/json")
+                    .sendString(request.receive()
+                            .aggregate()
+                            .asString()
+                            .defaultIfEmpty("")
+                            .map(body -> answer(request.uri(), body))))
             .bindNow();
 
-    private String answer(String uri) {
+    private String answer(String uri, String body) {
+        RECIPIENT
+                .matcher(body)
+                .results()
+                .filter(any -> uri.contains("custom/send"))
+                .forEach(to -> recipients.add(to.group(1)));
         return ACCEPTED + (uri.contains("/send") ? pushes.incrementAndGet() : 0) + "}";
     }
 
@@ -29,5 +43,9 @@ final class WeChatStub {
 
     long pushes() {
         return pushes.get();
+    }
+
+    boolean hasPushedTo(String openId) {
+        return recipients.contains(openId);
     }
 }

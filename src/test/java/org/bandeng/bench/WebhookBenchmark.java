@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -22,20 +23,23 @@ import picocli.CommandLine.Parameters;
 public final class WebhookBenchmark implements Callable<Integer> {
 
     private static final int MAX_SETTLING_SECONDS = 20;
+    private static final int MAX_CATCHING_UP_SECONDS = 90;
 
     enum Part {
         BURST,
         FIRST,
         CONVERSATIONS,
+        /** Sends today's build twice the first reports that it can take, and a fire each second. */
+        OVERLOAD,
         /** Repeats the burst and the first reports, if chosen, on today's build with old tickets. Alone, it means the burst. */
         OLD
     }
 
-    @Parameters(description = "burst, first, conversations; old repeats the first two with old tickets")
+    @Parameters(description = "burst, first, conversations, overload; old repeats the first two with old tickets")
     List<Part> parts = List.of(Part.values());
 
     @Option(names = "--release", description = "A built checkout to compare with")
-    Path release = Path.of("target/bench/release");
+    Path release = Path.of("target/bench/0.4.0");
 
     @Option(names = "--alone", description = "Leaves the release out")
     boolean alone;
@@ -80,12 +84,19 @@ public final class WebhookBenchmark implements Callable<Integer> {
                 ? List.of(Part.BURST)
                 : parts.stream().filter(part -> part != Part.OLD).sorted().toList();
         Build earlier = new Build("release", release.resolve("bin/start"), release.resolve("target/bandeng.jar"));
-        Map<Part, Result> before = alone ? Map.of() : run(earlier, 0, "", chosen);
+        Map<Part, Result> before = alone
+                ? Map.of()
+                : run(
+                        earlier,
+                        0,
+                        "",
+                        chosen.stream().filter(part -> part != Part.OVERLOAD).toList());
         Map<Part, Result> today = run(new Build("today", script, jar), 0, flags, chosen);
         compare("today / release", today, before);
         if (parts.contains(Part.OLD)) {
-            List<Part> repeated =
-                    chosen.stream().filter(part -> part != Part.CONVERSATIONS).toList();
+            List<Part> repeated = chosen.stream()
+                    .filter(part -> part == Part.BURST || part == Part.FIRST)
+                    .toList();
             compare(
                     "old tickets / none",
                     run(new Build("old-tickets", script, jar), oldTickets, flags, repeated),
@@ -105,16 +116,47 @@ public final class WebhookBenchmark implements Callable<Integer> {
                 String name = build.name() + " " + part;
                 if (part == Part.BURST) {
                     TimeUnit.SECONDS.sleep(idleSeconds);
-                    results.put(part, measure(name, program, () -> load.burst(scenario, burstSize)));
+                    results.put(part, measure(name, program, () -> load.burst(scenario, burstSize, 100)));
                 } else {
                     load.saturate(scenario, Duration.ofSeconds(warmUpSeconds));
                     settle();
                     results.put(
                             part, measure(name, program, () -> load.saturate(scenario, Duration.ofSeconds(seconds))));
                 }
+                if (part == Part.OVERLOAD) {
+                    overload(program, residents, results.get(part).rate);
+                }
             }
         }
         return results;
+    }
+
+    private void overload(RunningBuild program, ReplayedResidents residents, double capacity) throws Exception {
+        WebhookLoad load = new WebhookLoad(program.port());
+        long start = System.nanoTime();
+        Future<Replies> alarms = load.meanwhile(residents::fire, seconds);
+        Replies reports = load.burst(residents::firstReport, (int) (2 * capacity * seconds), 2 * capacity);
+        Replies fires = alarms.get();
+        double share = reports.real() * 1e9 / (System.nanoTime() - start) / capacity;
+        long end = System.nanoTime();
+        Callable<Long> unanswered = () -> reports.kept().stream()
+                .filter(sender -> !weChat.hasPushedTo(sender))
+                .count();
+        for (int second = 0; second < MAX_CATCHING_UP_SECONDS && unanswered.call() > 0; second++) {
+            TimeUnit.SECONDS.sleep(1);
+        }
+        System.out.printf(
+                "  at %.0f a second: real replies in time %.2f of the capacity, slowest call %.0f ms%n  %d of %d fires had their ticket, the slowest after %.0f ms%n  %d messages kept, %d without a reply after %.0f s; %s%n",
+                2 * capacity,
+                share,
+                reports.millisAt(100),
+                fires.ticketNumbers().size(),
+                fires.sent(),
+                fires.millisAt(100),
+                reports.kept().size(),
+                unanswered.call(),
+                (System.nanoTime() - end) / 1e9,
+                program.memory());
     }
 
     /** The processor time includes the pushes that follow the last reply. */
@@ -134,12 +176,13 @@ public final class WebhookBenchmark implements Callable<Integer> {
                 "%s: %.0f replies/s, %d of %d answered, median %.0f ms, slowest %.0f ms%n",
                 name, rate, replies.real(), replies.sent(), replies.millisAt(50), replies.millisAt(100));
         System.out.printf(
-                "  %s%n  %d tickets, all stored; %d pushes meanwhile and %d afterwards%s%n",
+                "  %s%n  %d tickets, all stored; %d pushes meanwhile and %d afterwards%s; %s%n",
                 used.forEachOf(replies.sent()),
                 replies.ticketNumbers().size(),
                 pushesInTime - pushes,
                 weChat.pushes() - pushesInTime,
-                settled ? "" : ", and more are waiting");
+                settled ? "" : ", and more are waiting",
+                program.memory());
         return new Result(rate, replies.millisAt(100), used.ofProgram() / (double) replies.sent());
     }
 

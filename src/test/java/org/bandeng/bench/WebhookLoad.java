@@ -9,12 +9,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.bandeng.support.TestResident;
 
 /** Sends to a webhook, either as fast as it answers or at a fixed rate. */
 record WebhookLoad(int port) {
 
     private static final int CONNECTIONS = 64;
-    private static final Duration BURST_GAP = Duration.ofMillis(10);
+
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();
 
     /** What one resident writes. */
@@ -31,7 +32,8 @@ record WebhookLoad(int port) {
             senders.add(THREADS.submit(() -> {
                 try (WebhookConnection connection = new WebhookConnection(port)) {
                     while (System.nanoTime() < end) {
-                        scenario.play((from, words) -> replies.add(System.nanoTime(), connection.post(from, words)));
+                        scenario.play((from, words) ->
+                                replies.add(System.nanoTime(), from.openId(), connection.post(from, words)));
                     }
                 }
                 return null;
@@ -41,24 +43,34 @@ record WebhookLoad(int port) {
         return replies;
     }
 
-    /** A hundred residents a second write on new connections. A reply's time counts from when its call was due. */
-    Replies burst(Scenario scenario, int residents) throws InterruptedException, ExecutionException {
+    /** Residents write at a fixed rate, on new connections. A reply's time counts from when its call was due. */
+    Replies burst(Scenario scenario, int residents, double perSecond) throws InterruptedException, ExecutionException {
         Replies replies = new Replies();
         long start = System.nanoTime();
         List<Future<?>> senders = new ArrayList<>();
         for (int i = 0; i < residents; i++) {
-            long due = start + i * BURST_GAP.toNanos();
+            long due = start + (long) (i * 1e9 / perSecond);
             TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
             senders.add(THREADS.submit(() -> {
-                try (WebhookConnection connection = new WebhookConnection(port)) {
-                    scenario.play((from, words) -> replies.add(due, connection.post(from, words)));
-                } catch (IOException unanswered) {
-                    replies.add(due, "");
-                }
+                scenario.play((from, words) -> replies.add(due, from.openId(), post(from, words)));
+                return null;
             }));
         }
         awaitAll(senders);
         return replies;
+    }
+
+    /** Sends one message a second beside another load. */
+    Future<Replies> meanwhile(Scenario scenario, int seconds) {
+        return THREADS.submit(() -> burst(scenario, seconds, 1));
+    }
+
+    private String post(TestResident from, String words) {
+        try (WebhookConnection connection = new WebhookConnection(port)) {
+            return connection.post(from, words);
+        } catch (IOException unanswered) {
+            return "";
+        }
     }
 
     private static void awaitAll(List<Future<?>> senders) throws InterruptedException, ExecutionException {

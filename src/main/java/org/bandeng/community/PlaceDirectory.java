@@ -73,10 +73,8 @@ public final class PlaceDirectory {
     /** Returns a place and its enclosing places, smallest first. */
     public List<Place> selfAndAncestors(Place place) {
         List<Place> around = new ArrayList<>();
-        Optional<Place> at = Optional.of(place);
-        while (at.isPresent()) {
-            around.add(at.get());
-            at = Optional.ofNullable(at.get().parent()).flatMap(this::place);
+        for (Place at = place; at != null; at = parentOf(at)) {
+            around.add(at);
         }
         return around;
     }
@@ -84,8 +82,8 @@ public final class PlaceDirectory {
     /** Finds a place, even if it is retired. The id of a merged place finds the place that it has become. */
     public Optional<Place> place(PlaceId id) {
         PlaceId present = former.successors().getOrDefault(id, id);
-        return Optional.ofNullable(places.get(present))
-                .or(() -> Optional.ofNullable(former.retired().get(present)));
+        Place current = places.get(present);
+        return Optional.ofNullable(current != null ? current : former.retired().get(present));
     }
 
     public boolean isRetired(Place place) {
@@ -138,19 +136,22 @@ public final class PlaceDirectory {
 
     /** Returns the compound that contains a place, or the place itself if it is a compound. */
     public Place compoundOf(Place place) {
-        return Optional.ofNullable(place.parent())
-                .flatMap(this::place)
-                .map(this::compoundOf)
-                .orElse(place);
+        Place parent = parentOf(place);
+        return parent == null ? place : compoundOf(parent);
     }
 
     /** Whether {@code place} is {@code outer} or somewhere in it. */
     public boolean isWithin(Place place, Place outer) {
-        return place.id().equals(outer.id())
-                || Optional.ofNullable(place.parent())
-                        .flatMap(this::place)
-                        .filter(parent -> isWithin(parent, outer))
-                        .isPresent();
+        Place at = place;
+        while (at != null && !at.id().equals(outer.id())) {
+            at = parentOf(at);
+        }
+        return at != null;
+    }
+
+    /** Routing one report asks thousands of times, and a lambda would cost more than the look-up. */
+    private @Nullable Place parentOf(Place place) {
+        return place.parent() == null ? null : place(place.parent()).orElse(null);
     }
 
     /** Returns whether a place is in an area. A null area means the whole community, including unknown places. */

@@ -214,12 +214,13 @@ public final class RoleAssignments {
                 && (titlesOf(Trade.GUARD).contains(post.role())
                         || titlesOf(Trade.CLEANER).contains(post.role()));
         Scope scope = scopes.getOrDefault(post.holder().id(), Scope.EVERYWHERE);
-        return areaSize(post, place, directory).or(() -> Optional.ofNullable(helpsOut ? post.place() : null)
-                .flatMap(directory::place)
-                .filter(own -> place != null
-                        && scope.contains(place.id())
-                        && directory.isWithin(place, directory.compoundOf(own)))
-                .map(own -> SIZES.size() + 1));
+        Optional<Integer> size = areaSize(post, place, directory);
+        return size.isPresent() || !helpsOut || place == null || !scope.contains(place.id())
+                ? size
+                : Optional.ofNullable(post.place())
+                        .flatMap(directory::place)
+                        .filter(own -> directory.isWithin(place, directory.compoundOf(own)))
+                        .map(own -> SIZES.size() + 1);
     }
 
     /** Returns the size rank of the role's area; empty if the place is outside it. */
@@ -231,10 +232,11 @@ public final class RoleAssignments {
             return Optional.empty();
         }
         if (areaRole.place() != null) {
-            return directory
-                    .place(areaRole.place())
-                    .filter(part -> directory.isWithin(place, part))
-                    .map(part -> SIZES.indexOf(part.kind()));
+            // This runs for every role and report, and a lambda would cost more than the test.
+            Place part = directory.place(areaRole.place()).orElse(null);
+            return part != null && directory.isWithin(place, part)
+                    ? Optional.of(SIZES.indexOf(part.kind()))
+                    : Optional.empty();
         }
         return directory.gridsOf(place).stream()
                 .filter(grid -> grid.id().equals(areaRole.grid()))

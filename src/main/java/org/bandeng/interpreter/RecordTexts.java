@@ -2,6 +2,7 @@ package org.bandeng.interpreter;
 
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,14 @@ import org.springframework.beans.BeanUtils;
 
 /** Changes every text in a record and in the records and lists that it holds. So a new command cannot forget one of its fields. */
 final class RecordTexts {
+
+    /** Finding a record's components takes longer than copying them. */
+    private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+            return type.getRecordComponents();
+        }
+    };
 
     private RecordTexts() {}
 
@@ -24,12 +33,17 @@ final class RecordTexts {
     }
 
     private static Object copy(Object original, UnaryOperator<String> change) {
-        RecordComponent[] components = original.getClass().getRecordComponents();
+        RecordComponent[] components = COMPONENTS.get(original.getClass());
         try {
             @Nullable Object[] values = new Object[components.length];
+            boolean changed = false;
             for (int i = 0; i < components.length; i++) {
                 Object value = components[i].getAccessor().invoke(original);
                 values[i] = value == null ? null : change(value, change);
+                changed |= !Objects.equals(values[i], value);
+            }
+            if (!changed) {
+                return original;
             }
             Class<?>[] types =
                     Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new);

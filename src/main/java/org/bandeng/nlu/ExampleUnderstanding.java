@@ -247,7 +247,8 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public String mask(String words, PlaceDirectory directory) {
-        return placeReader(directory).replaceNames(words, analyses().names()::of);
+        return analyses().once(directory, List.of(words), () -> placeReader(directory)
+                .replaceNames(words, analyses().names()::of));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
@@ -21,16 +22,22 @@ public class PlaceRepository {
     private final Sql sql;
     private final DirectoryCache cache;
     private final Mono<PlaceDirectory> current;
+    private volatile @Nullable PlaceDirectory lastSeen;
 
     PlaceRepository(Sql sql, DirectoryCache cache) {
         this.sql = sql;
         this.cache = cache;
-        this.current = cache.cached(Part.PLACES, this::load);
+        this.current = cache.cached(Part.PLACES, this::load).doOnNext(directory -> lastSeen = directory);
     }
 
     /** Returns all places. */
     public Mono<PlaceDirectory> directory() {
         return current;
+    }
+
+    /** Returns the places as somebody has last read them, without asking the database; empty if nobody has yet. */
+    public Optional<PlaceDirectory> lastSeen() {
+        return Optional.ofNullable(lastSeen);
     }
 
     /** Loads all places, bypassing the cache. */

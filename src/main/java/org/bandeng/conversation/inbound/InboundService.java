@@ -80,7 +80,11 @@ public class InboundService {
 
     /** Processes a message that was kept, and pushes the reply. Fails if the message must be kept longer. */
     public Mono<Void> resume(InboundMessage message) {
-        return (isEmergency(message) ? Mono.<Void>empty() : admission.giveWay())
+        if (isEmergency(message)) {
+            admission.noteEmergency(message.openId());
+        }
+        return admission
+                .giveWay(message.openId())
                 .then(Mono.defer(() -> process(message)))
                 .flatMap(reply -> push(reply, message))
                 .doOnSuccess(done -> admission.caughtUp(message));

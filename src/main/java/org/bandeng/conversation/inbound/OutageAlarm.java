@@ -16,7 +16,6 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.chinese.Markup;
 import org.bandeng.chinese.MessageText;
 import org.bandeng.community.OpenId;
-import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.emergency.CardAdvice;
@@ -36,7 +35,7 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
-/** Gives the advice and alerts the staff's chat group when an emergency cannot be registered in time. It waits for no store. */
+/** Gives the advice and alerts the staff's chat group when an emergency cannot be registered in time. It uses no store. */
 @Component
 @RequiredArgsConstructor
 @Slf4j
@@ -112,13 +111,11 @@ public class OutageAlarm {
         return kinds.get(message.key(), key -> kindOf(wordsOf(message).strip()));
     }
 
-    /** The names are masked as in a turn, unless the directory would have to be loaded first. */
+    /** The names are masked as in a turn. */
     private String kindOf(String words) {
-        PlaceDirectory directory =
-                places.directory().onErrorComplete().toFuture().getNow(null);
-        String masked = directory == null
-                ? words
-                : dialogs.release().understanding().forOneTurn().mask(words, directory);
+        String masked = places.lastSeen()
+                .map(directory -> dialogs.release().understanding().forOneTurn().mask(words, directory))
+                .orElse(words);
         return words.isEmpty()
                 ? ""
                 : EmergencyDetector.shipped().detectAhead(masked).kind();

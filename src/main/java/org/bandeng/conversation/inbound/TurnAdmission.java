@@ -3,12 +3,12 @@ package org.bandeng.conversation.inbound;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
 import org.springframework.stereotype.Component;
 import reactor.core.Disposable;
@@ -23,6 +23,7 @@ import reactor.core.scheduler.Schedulers;
  * still be in time. Emergencies overtake them.
  */
 @Component
+@Slf4j
 public class TurnAdmission {
 
     /** More turns finish no more messages a second. They only slow each other down, and an emergency with them. */
@@ -67,7 +68,7 @@ public class TurnAdmission {
         inDanger.put(sender, true);
     }
 
-    /** Returns where the sender's turns compute. Those of an emergency stand in no queue behind others. */
+    /** Returns where the sender's turns compute. Those of an emergency do not queue behind other turns. */
     public Scheduler schedulerFor(OpenId sender) {
         return isInDanger(sender) ? Schedulers.boundedElastic() : Schedulers.parallel();
     }
@@ -92,18 +93,19 @@ public class TurnAdmission {
                     return Mono.just(true);
                 }
                 if (isPostponed || waiting.size() >= MAX_WAITING) {
-                    postponed.put(message.openId(), message.key());
                     waiter.admitted.tryEmitValue(false);
                 } else {
                     waiting.add(waiter);
                 }
             }
-            Mono<Boolean> urgent =
-                    Mono.fromSupplier(() -> overtakes(message, isEmergency)).subscribeOn(Schedulers.boundedElastic());
+            Mono<Boolean> urgent = Mono.fromSupplier(() -> overtakes(message, isEmergency))
+                    .subscribeOn(Schedulers.boundedElastic())
+                    .doOnError(problem -> log.error("A waiting message could not be checked for danger", problem))
+                    .onErrorReturn(false);
             return await(waiter, patience, urgent)
                     .flatMap(admitted -> admitted
                             ? Mono.just(true)
-                            : urgent.doOnNext(overtakes -> turns.addAndGet(overtakes ? 1 : 0)));
+                            : urgent.doOnNext(overtakes -> afterRefusal(message, overtakes)));
         });
     }
 
@@ -129,14 +131,33 @@ public class TurnAdmission {
                 || (message.content() instanceof InboundMessage.Content.Voice && turns.get() < MAX_WITH_VOICE);
     }
 
+    private void afterRefusal(InboundMessage message, boolean overtakes) {
+        if (overtakes) {
+            turns.incrementAndGet();
+            caughtUp(message);
+        } else {
+            postponed.put(message.openId(), message.key());
+        }
+    }
+
+    /** A sender's messages stay in order: the earlier ones overtake with one, and the later ones are kept with it. */
     private void settle(Waiter waiter, boolean admitted) {
+        List<Waiter> ofSender;
         synchronized (waiting) {
-            if (!waiting.remove(waiter)) {
+            if (!waiting.contains(waiter)) {
                 return;
             }
-            book(waiter, admitted);
+            ofSender = waiting.stream()
+                    .filter(each -> each.message.openId().equals(waiter.message.openId()))
+                    .toList();
+            ofSender.forEach(waiting::remove);
+            if (admitted) {
+                turns.addAndGet(ofSender.size());
+            } else {
+                postponed.put(waiter.message.openId(), waiter.message.key());
+            }
         }
-        waiter.admitted.tryEmitValue(admitted);
+        ofSender.forEach(each -> each.admitted.tryEmitValue(admitted));
     }
 
     /** Runs an admitted turn, which keeps its place until it ends or is stalled. */
@@ -151,31 +172,21 @@ public class TurnAdmission {
 
     /** Gives a place to the message that has waited longest. */
     void leave() {
-        Map<Waiter, Boolean> settled = new LinkedHashMap<>();
+        Waiter next;
         synchronized (waiting) {
-            turns.decrementAndGet();
-            while (turns.get() < MAX_TURNS && !waiting.isEmpty()) {
-                Waiter next = waiting.iterator().next();
-                waiting.remove(next);
-                boolean admitted = postponed.getIfPresent(next.message.openId()) == null;
-                book(next, admitted);
-                settled.put(next, admitted);
+            if (turns.get() > MAX_TURNS || waiting.isEmpty()) {
+                turns.decrementAndGet();
+                return;
             }
+            next = waiting.iterator().next();
+            waiting.remove(next);
         }
-        settled.forEach((waiter, admitted) -> waiter.admitted.tryEmitValue(admitted));
+        next.admitted.tryEmitValue(true);
     }
 
-    private void book(Waiter waiter, boolean admitted) {
-        if (admitted) {
-            turns.incrementAndGet();
-        } else {
-            postponed.put(waiter.message.openId(), waiter.message.key());
-        }
-    }
-
-    /** Completes when a kept message may be taken up. */
-    Mono<Void> giveWay() {
-        return Mono.defer(() -> isBusy() ? Mono.delay(GIVING_WAY).then() : Mono.empty());
+    /** Completes when a kept message of the sender may be taken up. */
+    Mono<Void> giveWay(OpenId sender) {
+        return isBusy() && !isInDanger(sender) ? Mono.delay(GIVING_WAY).then() : Mono.empty();
     }
 
     /** Returns whether turns wait for the processor, so that work which can wait should. */

@@ -45,6 +45,28 @@ class TurnAdmissionTest {
     }
 
     @Test
+    void theAddressBeforeAnEmergencyOvertakesWithIt() {
+        CompletableFuture<Boolean> address = enter("oFire", LONG, false);
+
+        assertThat(enter("oFire", LONG, true).join()).isTrue();
+        assertThat(address).isCompletedWithValue(true);
+    }
+
+    @Test
+    void aFailedCheckForDangerCostsNoPlace() {
+        assertThat(admission
+                        .enter(greeting("oLamp"), Duration.ZERO, () -> {
+                            throw new IllegalStateException("broken");
+                        })
+                        .block())
+                .isFalse();
+
+        admission.leave();
+
+        assertThat(enter("oNeighbour", LONG, false)).isCompletedWithValue(true);
+    }
+
+    @Test
     void anEmergencyIsNeverKeptForLackOfTime() {
         assertThat(enter("oFire", Duration.ZERO, true).join()).isTrue();
     }

@@ -157,6 +157,11 @@ public sealed interface GeneralCommand extends Command {
             return name.endsWith(NOTE);
         }
 
+        /** Returns whether it puts a question to the feature's last message. */
+        public boolean takesQuestion() {
+            return name.endsWith(QUESTION);
+        }
+
         /** How the sender has asked for it. */
         public enum Trigger {
             TAP,

@@ -1,6 +1,7 @@
 package org.bandeng.interpreter.policy;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.reading.Interpretation;
 
 /**
@@ -29,6 +31,9 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
         while (turn.decision().mayDecline() && turn.readings().best().isPresent()) {
             turn = run(turn.next(), results);
         }
+        // The subject knows the answer to a question better than any guess at another feature.
+        results.sort(Comparator.comparing(result ->
+                result.decision.each(GeneralCommand.Feature.class).noneMatch(GeneralCommand.Feature::takesQuestion)));
         return results;
     }
 
@@ -43,7 +48,7 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
         Turn turn = start;
         for (Rule rule : Rule.values()) {
             Turn next = rule.applyTo(turn);
-            if (!next.decision().equals(turn.decision())) {
+            if (!next.decision().isLike(turn.decision())) {
                 acted.add(rule);
             }
             next.attempts().forEach(attempt -> attempted.putIfAbsent(attempt, rule));

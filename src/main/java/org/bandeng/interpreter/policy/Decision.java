@@ -58,6 +58,14 @@ public sealed interface Decision {
         return each(FollowUpCommand.class).map(FollowUpCommand::ticket);
     }
 
+    /** Returns whether they differ at most in the order of their commands. */
+    default boolean isLike(Decision other) {
+        return equals(other)
+                || (commands().containsAll(other.commands())
+                        && other.commands().containsAll(commands())
+                        && withCommands(other.commands()).equals(other));
+    }
+
     default boolean asks(Confirmation.Kind... kinds) {
         return this instanceof Confirm confirm
                 && List.of(kinds).contains(confirm.question().kind());

@@ -33,22 +33,20 @@ record FeatureSubject(Turn turn, Clause said, Subject.OfFeature subject) {
         Decision usual = turn.decision();
         if (!turn.message().alarm().isEmpty()
                 || said.announcesMatter()
-                || !(usual.mayDecline() || usual.all(this::stays))
+                || !usual.all(this::stays)
                 || new QuestionReader(turn.situation(), said)
                         .read().stream().anyMatch(asked -> asked.topic().isAboutOffice())) {
             return turn;
         }
         List<Decision> attempts = new ArrayList<>(turn.attempts());
-        if (turn.first() && said.isQuestion()) {
-            attempts.add(0, toFeature(GeneralCommand.Feature.QUESTION));
+        if (said.isQuestion()) {
+            attempts.add(toFeature(GeneralCommand.Feature.QUESTION));
         }
         // 要钱吗 is about the subject, and not about what a repair costs.
         if (usual.all(FeatureSubject::asks) && QuestionReader.namesSomething(said)) {
             attempts.add(Decision.of(new GeneralCommand.AnswerIfKnown(said.text())));
         }
-        if (!usual.mayDecline()) {
-            attempts.add(toFeature(GeneralCommand.Feature.NOTE));
-        }
+        attempts.add(toFeature(GeneralCommand.Feature.NOTE));
         return turn.withAttempts(attempts);
     }
 

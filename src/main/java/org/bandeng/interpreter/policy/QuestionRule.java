@@ -24,6 +24,9 @@ import org.bandeng.interpreter.command.GeneralCommand;
 /** Gets each question an answer or brings it to a person, whatever the reading. */
 record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuestion> questions) {
 
+    /** Staff get the whole message, with its questions. */
+    static final Command PASSED_ON = new GeneralCommand.Inform("erasure-passed-on");
+
     /** Their replies name the ticket's next step. */
     private static final Class<?>[] TELL_PROGRESS = {
         FollowUpCommand.ShowStatus.class,
@@ -62,12 +65,13 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
     }
 
     /** Emergencies, features and assignees have their own answers, and staff who have the conversation give theirs. */
-    private static boolean mayApply(Decision decision, Situation situation) {
+    static boolean mayApply(Decision decision, Situation situation) {
         return !situation.hasOwnRules()
                 && situation.askingScript().filter(Script::answersQuestions).isEmpty()
                 && !decision.mayDecline()
                 && !(decision instanceof Decision.Confirm confirm && confirm.again())
                 && !decision.has(EmergencyCommand.class, GeneralCommand.MessageToStaff.class)
+                && !decision.any(PASSED_ON::equals)
                 && decision.named().noneMatch(KnownTicket::isAssigned);
     }
 

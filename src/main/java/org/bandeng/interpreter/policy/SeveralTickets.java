@@ -11,6 +11,7 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
+import org.bandeng.interpreter.clause.Likeness;
 import org.bandeng.interpreter.clause.Problems;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -78,7 +79,10 @@ record SeveralTickets(Turn turn, Situation situation, Clause said, Decision deci
 
     /** Applies a wish to all tickets if the words say so, also after the question which one is meant. */
     Decision forAll() {
-        boolean all = said.has(Cue.BOTH) && !said.has(Cue.NEITHER);
+        // 楼道灯两个都坏了 may only repeat a report.
+        boolean all = said.has(Cue.BOTH)
+                && !said.has(Cue.NEITHER)
+                && situation.ordinaryTickets().stream().noneMatch(ticket -> new Likeness(said, ticket).isRepeated());
         DialogFrame asking = situation.dialog().top();
         if (asking != null
                 && situation.isAskedBy("which-ticket")

@@ -43,14 +43,16 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                 .filter(command -> turn.startsReport(command) && said.place().named() && said.statesFault());
         Command toStaff =
                 turn.withStaff() ? new GeneralCommand.MessageToStaff() : new GeneralCommand.RequestPerson(said.words());
-        return new Decision.Execute(
-                Stream.concat(reports, Stream.of(new GeneralCommand.Inform("erasure-passed-on"), toStaff))
-                        .toList());
+        return new Decision.Execute(Stream.concat(reports, Stream.of(QuestionRule.PASSED_ON, toStaff))
+                .toList());
     }
 
     Decision onlyAsked() {
         boolean registers = decision.has(GeneralCommand.Ask.class, GeneralCommand.Unclear.class) || turn.startsReport();
-        return registers && !turn.isAsked() && said.has(QuestionForms.ONLY_ASKED)
+        return registers
+                        && !turn.isAsked()
+                        && QuestionRule.mayApply(decision, situation)
+                        && said.has(QuestionForms.ONLY_ASKED)
                 ? Decision.of(new GeneralCommand.Inform("received"))
                 : decision;
     }

@@ -39,8 +39,7 @@ public class OutageCommands implements ChatFeature {
     private final Clock clock;
 
     private record Enquiry(Utility utility, Candidate named) {
-        @Nullable
-        PlaceId place() {
+        @Nullable PlaceId place() {
             return idOf(named);
         }
     }

@@ -100,7 +100,7 @@ class QuestionRulesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"删除我的信息", "把我的个人资料都删了", "请注销我的账号"})
+    @ValueSource(strings = {"删除我的信息", "把我的个人资料都删了", "请注销我的账号", "删除我的个人信息打物业哪个电话"})
     void aWishForErasureReachesStaff(String text) {
         Stream.of("", IN_DISPUTE, REPORTED, ASKED_FOR_PLACE)
                 .forEach(situation -> assertAlways(situation, text, commands -> commands.stream()

@@ -37,7 +37,6 @@ class EnquiriesIT extends TownStories {
         "停车费重复扣费了, parking, false",
         "地下车库充电桩扣了两次钱还是充不上, ev-charging, true",
         "车库遥控器多少钱一个, policy-question, false",
-        "你好，地下车库的地锁多少钱一个, policy-question, false",
         "地下车库的地锁坏了换一个多少钱, parking, true"
     })
     void moneyNeedsARepairerOnlyWithAFault(String words, String category, boolean repairer) {

@@ -14,6 +14,7 @@
             "dialog",
             "interpreter",
             "interpreter :: command",
+            "interpreter :: policy",
             "nlu",
             "nlu :: privacy",
             "notification",

@@ -22,6 +22,8 @@ record ConfirmationRules(Turn turn) {
 
     private static final int MAX_CHOICES = 6;
 
+    private static final List<String> STATUS_REPLIES = List.of("choice", "when", "registered");
+
     /** The assignees' actions that end a job, pass it on or stop its clock. */
     private static final Set<String> RISKY_WORK =
             Set.of("resolve", "explain", "decline", "hand-over", "wait-resident", "wait-parts", "wait-office");
@@ -36,6 +38,7 @@ record ConfirmationRules(Turn turn) {
                             : turn.decision();
         }
         List<Command> commands = read.stream()
+                .filter(command -> read.stream().noneMatch(other -> outdates(other, command)))
                 .sorted(Comparator.comparingInt(ConfirmationRules::rank))
                 .toList();
         List<Command> ends =
@@ -57,6 +60,15 @@ record ConfirmationRules(Turn turn) {
                         : questionFor(command).stream().map(question -> new Decision.Confirm(harmless, question)))
                 .findFirst()
                 .orElse(new Decision.Execute(commands));
+    }
+
+    /** Beside a new deadline, a status would name the old one. Nobody restores a ticket to withdraw it. */
+    private static boolean outdates(Command change, Command other) {
+        return change instanceof FollowUpCommand first
+                && other instanceof FollowUpCommand second
+                && first.ticket().equals(second.ticket())
+                && ((first instanceof FollowUpCommand.RaisePriority && STATUS_REPLIES.contains(second.reply()))
+                        || (first instanceof FollowUpCommand.Restore && second instanceof FollowUpCommand.Withdraw));
     }
 
     /** An exact command may fit several tickets. */
@@ -146,8 +158,7 @@ record ConfirmationRules(Turn turn) {
         if (about.ticket().isAssigned()) {
             return Decision.of(new GeneralCommand.Inform("work-appointment-which"));
         }
-        if (List.of("choice", "when", "registered").contains(about.reply())
-                && !(about instanceof FollowUpCommand.Restore)) {
+        if (STATUS_REPLIES.contains(about.reply()) && !(about instanceof FollowUpCommand.Restore)) {
             return Decision.of(new GeneralCommand.ListTickets(about.words()));
         }
         // The same people read the comments on tickets that came from one message.

@@ -31,6 +31,7 @@ public enum Rule implements Coded {
     ALL_TICKETS(Scope.MATTER, SeveralTickets::new, SeveralTickets::forAll),
     ANGER(Scope.GUESSED_MATTER, ToneRules::new, ToneRules::anger),
     ERASURE(Scope.WORDS, WordingRules::new, WordingRules::erasure),
+    UNKNOWN_JOB(Scope.GUESS, WordingRules::new, WordingRules::unknownJob),
     ONLY_ASKED(Scope.GUESS, WordingRules::new, WordingRules::onlyAsked),
     QUESTIONS(Scope.WORDS, turn -> turn.withDecision(QuestionRule.apply(turn))),
     SHARPENED_ENQUIRY(Scope.GUESS, WordingRules::new, WordingRules::sharpenedEnquiry),

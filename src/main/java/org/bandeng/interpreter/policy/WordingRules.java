@@ -10,6 +10,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.JobNumber;
 import org.bandeng.interpreter.clause.QuestionReader;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.CorrectionCommand;
@@ -45,6 +46,28 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                 turn.withStaff() ? new GeneralCommand.MessageToStaff() : new GeneralCommand.RequestPerson(said.words());
         return new Decision.Execute(Stream.concat(reports, Stream.of(QuestionRule.PASSED_ON, toStaff))
                 .toList());
+    }
+
+    /** Else the note that a job is done would become a new report, and the job would stay open. */
+    Decision unknownJob() {
+        if (!situation.sender().staff()
+                || situation.dialogQuestion().isPresent()
+                || situation.isInDanger()
+                || situation.isAskedBy("emergency")
+                || decision.has(EmergencyCommand.class)
+                || !decision.has(
+                        DialogCommand.Start.class,
+                        GeneralCommand.Unclear.class,
+                        GeneralCommand.Complain.class,
+                        GeneralCommand.Ask.class)) {
+            return decision;
+        }
+        return JobNumber.in(said)
+                .filter(number -> situation.tickets().stream()
+                        .filter(ticket -> ticket.isOpen() || !ticket.isAssigned())
+                        .noneMatch(ticket -> ticket.number().equals(number)))
+                .map(number -> Decision.of(new GeneralCommand.Work("list", number, "", true)))
+                .orElse(decision);
     }
 
     Decision onlyAsked() {

@@ -215,6 +215,16 @@ class MessageCorrectionIT {
     }
 
     @Test
+    void theRulesThatActedStandUnderTheMessage() throws Exception {
+        long message = says("不用来修了，撤了吧");
+
+        assertThat(page(clerk, "/inbox/residents/" + resident)
+                        .select("#correct-" + message + " .understood-rules dd")
+                        .eachText())
+                .containsExactly("要撤回、办结或者不报了，先问一句。");
+    }
+
+    @Test
     void rolesScopesAndConfidenceAreRespected() throws Exception {
         long message = says(AT_HOME);
         Document menu = page(clerk, path(message));

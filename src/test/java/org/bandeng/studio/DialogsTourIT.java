@@ -60,6 +60,10 @@ class DialogsTourIT {
             Path elsewhere = copyOfTheShippedDialogs();
             Files.writeString(elsewhere.resolve("lighting.test.yaml"), story);
             assertThat(play(elsewhere)).contains("，0 处对不上");
+
+            phone.says("不用来修了，撤了吧");
+            phone.awaitWords(".simulator-trace", "要撤回、办结或者不报了，先问一句");
+            assertThat(phone.text(".simulator-trace")).doesNotContain("幸福里3号楼2单元");
             assertThat(phone.complaints()).isEmpty();
         }
     }

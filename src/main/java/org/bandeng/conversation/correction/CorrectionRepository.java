@@ -57,13 +57,27 @@ public class CorrectionRepository {
                                 row.ticketId)));
     }
 
-    /** Returns what the bot made of a sender's last message; empty if it has not interpreted that. */
-    public Mono<StoredInterpretation> ofLastMessage(String openId) {
-        return sql.queryFirst(String.class, """
-                        select coalesce(m.interpretation, '') from message m join resident r on r.id = m.resident_id
-                        where r.open_id = $1 and m.direction = 'in' order by m.id desc limit 1""", openId)
-                .filter(json -> !json.isEmpty())
-                .flatMap(json -> Mono.justOrEmpty(StoredInterpretation.parse(json)));
+    /**
+     * A sender's last message.
+     *
+     * @param interpretation as JSON; empty if it was not interpreted
+     * @param scripted whether a script has run for it
+     */
+    public record LastMessage(String interpretation, boolean scripted) {
+        public Optional<List<String>> rules() {
+            return Optional.of(interpretation)
+                    .filter(json -> !json.isEmpty())
+                    .flatMap(StoredInterpretation::parse)
+                    .map(StoredInterpretation::rules);
+        }
+    }
+
+    public Mono<LastMessage> lastMessageOf(String openId) {
+        return sql.queryFirst(LastMessage.class, """
+                select coalesce(m.interpretation, '') as interpretation,
+                       exists (select from dialog_turn where resident_id = r.id and message_id = m.id) as scripted
+                from message m join resident r on r.id = m.resident_id
+                where r.open_id = $1 and m.direction = 'in' order by m.id desc limit 1""", openId);
     }
 
     /** Stores a correction in the caller's transaction. It replaces what was learned from the message before. */

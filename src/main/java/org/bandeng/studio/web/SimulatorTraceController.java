@@ -91,9 +91,15 @@ class SimulatorTraceController {
                     model.addAttribute("turns", turns.size());
                     return "studio/trace";
                 })
-                .delayUntil(view -> interpretations
-                        .ofLastMessage(openId)
-                        .doOnNext(last -> model.addAttribute("rules", last.rules())));
+                .delayUntil(view -> interpretations.lastMessageOf(openId).doOnNext(last -> show(last, model)));
+    }
+
+    /** If no script has run for the last message, the notes and meanings are those of an earlier one. */
+    private static void show(CorrectionRepository.LastMessage last, Model model) {
+        last.rules().ifPresent(rules -> model.addAttribute("rules", rules));
+        if (!last.scripted()) {
+            model.addAttribute("notes", List.of()).addAttribute("meanings", List.of());
+        }
     }
 
     private List<Meaning> meanings(DialogHistory.Turn turn, PlaceDirectory directory) {

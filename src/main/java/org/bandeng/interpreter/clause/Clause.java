@@ -12,6 +12,7 @@ import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Subjects;
 import org.bandeng.dialog.YesNo;
@@ -73,6 +74,8 @@ public record Clause(
             return !isOf(ticket) || Subjects.differ(subjects.namedIn(clause.text), subjects.namedIn(ticket.words()));
         }
     }
+
+    public record Rating(int score, String remark) {}
 
     /** Reads the whole message. */
     public static Clause of(Situation situation, Message message) {
@@ -231,6 +234,24 @@ public record Clause(
 
     public boolean isRefusal() {
         return AnswerPatterns.isRefusal(text);
+    }
+
+    public boolean onlyAdmitsMistake() {
+        return text.contains("错")
+                && CorrectionParser.parse(text).filter(String::isEmpty).isPresent();
+    }
+
+    /**
+     * Returns the rating that it gives with a score and a comment.
+     *
+     * @param bare whether a number without 分 may be a score
+     */
+    public Optional<Rating> rating(boolean bare) {
+        String rated = bare ? RatingParser.withUnit(text) : text;
+        return RatingParser.parse(rated).stream()
+                .mapToObj(score -> new Rating(score, RatingParser.remark(rated)))
+                .filter(rating -> !rating.remark().isEmpty())
+                .findFirst();
     }
 
     public boolean isHearsay() {

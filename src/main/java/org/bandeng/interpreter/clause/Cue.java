@@ -31,6 +31,7 @@ public enum Cue implements Coded {
     NEITHER("都不"),
     TOO("也"),
     MY_HOME("我家"),
+    PERSISTS("还是", "还不", "还没", "还在", "仍然", "依然"),
     NOT_YET("没"),
     ASKING("问"),
     LANDING("梯口"),

@@ -21,6 +21,7 @@ public enum Rule implements Coded {
     MAYBE_TODAY(Scope.GUESS, turn -> turn.reading(new ReadingRules(turn).forToday())),
     ALARM(Scope.ALL, DangerRules::new, DangerRules::alarm),
     THRESHOLD(Scope.GUESS, ThresholdRule::new, ThresholdRule::apply),
+    STATED_RATING(Scope.GUESS, StatedRating::new, StatedRating::apply),
     CONFIRMATION(Scope.ALL, ConfirmationRules::new, ConfirmationRules::confirm),
     WHICH_TICKET(Scope.ALL, ConfirmationRules::new, ConfirmationRules::whichTicket),
     MERGE(Scope.GUESSED_MATTER, SeveralTickets::new, SeveralTickets::merge),

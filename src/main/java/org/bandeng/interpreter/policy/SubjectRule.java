@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.AskedQuestion;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
@@ -52,6 +53,13 @@ record SubjectRule(
                         || situation.askingScript().filter(Script::isFallback).isPresent());
         if (subject == null || subject instanceof Subject.OfFeature || vague) {
             return guessed;
+        }
+        // Before any answer, a bare 打错了 can only mean the report itself.
+        if (subject instanceof Subject.OfReport
+                && said.onlyAdmitsMistake()
+                && situation.dialog().stack().stream()
+                        .allMatch(frame -> frame.answered().isEmpty())) {
+            return new Decision.Confirm(List.of(), Confirmation.of(Confirmation.Kind.ABANDON, List.of(), said.text()));
         }
         Decision kept = guessed.flatMap(this::kept);
         // One note holds the whole message, so that the ticket has it as it was written.

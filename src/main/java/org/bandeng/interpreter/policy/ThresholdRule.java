@@ -50,7 +50,7 @@ record ThresholdRule(Turn turn, Readings readings) {
         GeneralCommand.Feature.class
     };
 
-    private static final int LOWEST_GOOD_SCORE = 3;
+    static final int LOWEST_GOOD_SCORE = 3;
 
     ThresholdRule(Turn turn) {
         this(turn, turn.readings());

@@ -1,0 +1,89 @@
+package org.bandeng.interpreter.policy;
+
+import java.util.List;
+import java.util.Optional;
+import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.OpenQuestion;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+
+/** A score beside a comment counts although something else was guessed, if only one ticket waits for a rating. So does the comment after it. */
+record StatedRating(Turn turn) {
+
+    Decision apply() {
+        Decision guessed = turn.decision();
+        if (isRemark(guessed)) {
+            return Decision.of(new DialogCommand.Answer(turn.said().words()));
+        }
+        return ratingIn(turn.said())
+                .filter(rate -> guessed.all(command -> replaces(rate, command)))
+                .map(rate -> Decision.of(rate))
+                .orElseGet(() -> guessed.map(this::inClause));
+    }
+
+    /** A low rating has reopened the ticket, so what follows the question 哪里没办好 has nothing left to urge. It is the comment. */
+    private boolean isRemark(Decision guessed) {
+        return turn.situation().isAskedBy("survey")
+                && guessed.has(FollowUpCommand.class)
+                && guessed.all(command -> command instanceof DialogCommand.Answer
+                        || (command instanceof FollowUpCommand about
+                                && isFault(about)
+                                && about.ticket().rated()
+                                && about.ticket().isOpen()));
+    }
+
+    private static boolean isFault(Command command) {
+        return command.is(FollowUpCommand.NotFixed.class, FollowUpCommand.Complain.class, FollowUpCommand.Urge.class);
+    }
+
+    private Command inClause(Command command) {
+        return command instanceof FollowUpCommand.NotFixed notFixed
+                ? ratingIn(turn.said().read(notFixed.words()))
+                        .filter(rate -> replaces(rate, command))
+                        .map(Command.class::cast)
+                        .orElse(command)
+                : command;
+    }
+
+    private Optional<FollowUpCommand.Rate> ratingIn(Clause clause) {
+        List<KnownTicket> surveyed = turn.situation().reported().stream()
+                .filter(ticket -> ticket.surveyed() != null)
+                .toList();
+        return surveyed.size() != 1
+                ? Optional.empty()
+                : clause.rating(!awaitsOtherAnswer())
+                        .map(rating -> new FollowUpCommand.Rate(
+                                surveyed.get(0), rating.score(), true, rating.remark(), clause.words()));
+    }
+
+    private boolean awaitsOtherAnswer() {
+        return turn.isAsked()
+                || turn.situation().question(OpenQuestion.Source.CONFIRMATION).isPresent();
+    }
+
+    /** A good rating would close a ticket that is not fixed, and no rating may swallow another matter. */
+    private boolean replaces(FollowUpCommand.Rate rate, Command command) {
+        if (command instanceof FollowUpCommand about && !about.ticket().equals(rate.ticket())) {
+            return false;
+        }
+        boolean low = rate.score() < ThresholdRule.LOWEST_GOOD_SCORE;
+        if (isFault(command) || command instanceof FollowUpCommand.Rate) {
+            return low;
+        }
+        if (awaitsOtherAnswer() || turn.withStaff()) {
+            return false;
+        }
+        Clause remark = turn.said().read(rate.remark());
+        if (command.is(FollowUpCommand.Comment.class, GeneralCommand.Unclear.class)) {
+            return low || !remark.has(Cue.PERSISTS);
+        }
+        return low
+                && remark.has(Cue.PERSISTS)
+                && remark.parts().size() == 1
+                && !remark.place().named();
+    }
+}

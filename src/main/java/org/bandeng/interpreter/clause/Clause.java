@@ -12,7 +12,6 @@ import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.PlaceMatch;
-import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Subjects;
 import org.bandeng.dialog.YesNo;
@@ -74,8 +73,6 @@ public record Clause(
             return !isOf(ticket) || Subjects.differ(subjects.namedIn(clause.text), subjects.namedIn(ticket.words()));
         }
     }
-
-    public record Rating(int score, String remark) {}
 
     /** Reads the whole message. */
     public static Clause of(Situation situation, Message message) {
@@ -241,19 +238,6 @@ public record Clause(
                 && CorrectionParser.parse(text).filter(String::isEmpty).isPresent();
     }
 
-    /**
-     * Returns the rating that it gives with a score and a comment.
-     *
-     * @param bare whether a number without 分 may be a score
-     */
-    public Optional<Rating> rating(boolean bare) {
-        String rated = bare ? RatingParser.withUnit(text) : text;
-        return RatingParser.parse(rated).stream()
-                .mapToObj(score -> new Rating(score, RatingParser.remark(rated)))
-                .filter(rating -> !rating.remark().isEmpty())
-                .findFirst();
-    }
-
     public boolean isHearsay() {
         return DangerSigns.isHearsay(text);
     }
@@ -278,25 +262,6 @@ public record Clause(
                 .filter(cue -> cue.from() > 0 && cue.to() == text.length())
                 .map(cue -> read(text.substring(0, cue.from())))
                 .findFirst();
-    }
-
-    /** After a resolution the model expects a fault, and finds one in 还没顾上看呢 too. So a clause must be an exact phrase, or a report. */
-    public boolean saysNotFixed() {
-        return parts().stream().anyMatch(part -> part.isListed("not-fixed"))
-                || (!mayNotKnow()
-                        && parts().stream().anyMatch(part -> !part.has(QuestionForms.MARKS) && part.mayBeReport()));
-    }
-
-    /** 嗯 还没看呢 begins like a yes, but says that the resident does not know. */
-    public boolean isHalfYes() {
-        return YesNo.inOwnWords(text) == YesNo.YES
-                && parts().stream().anyMatch(part -> !part.isYes() && part.mayNotKnow())
-                && !saysNotFixed();
-    }
-
-    /** What has not happened (没) may be the sender's own check. */
-    private boolean mayNotKnow() {
-        return has(Cue.NOT_YET) || AnswerPatterns.isUnknown(text);
     }
 
     /** Returns how the model would read it as a whole message in another situation. */

@@ -9,6 +9,7 @@ import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Confirmation.Kind;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Verdict;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -192,7 +193,7 @@ record ConfirmationRules(Turn turn) {
             }
             return command instanceof DialogCommand.Answer
                             && turn.situation().isAskedToReopen()
-                            && turn.said().isHalfYes()
+                            && new Verdict(turn.said()).isHalfYes()
                     ? new DialogCommand.RepeatQuestion(turn.said().words())
                     : command;
         });

@@ -95,10 +95,12 @@ record SeveralTickets(Turn turn, Situation situation, Clause said, Decision deci
                     reply,
                     asking.opening());
         }
+        return all && !turn.isExact() ? withWishForAll() : decision;
+    }
+
+    private Decision withWishForAll() {
         List<KnownTicket> tickets = situation.ordinaryTickets().size() == 2 ? situation.ordinaryTickets() : recent();
-        if (!all
-                || turn.isExact()
-                || tickets.size() < 2
+        if (tickets.size() < 2
                 || decision instanceof Decision.Confirm
                 || !(decision.meant().only() instanceof FollowUpCommand wish)
                 || wish.is(FollowUpCommand.Schedule.class, FollowUpCommand.Merge.class)) {

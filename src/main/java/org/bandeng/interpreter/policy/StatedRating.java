@@ -6,6 +6,7 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
+import org.bandeng.interpreter.clause.Verdict;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -55,7 +56,8 @@ record StatedRating(Turn turn) {
                 .toList();
         return surveyed.size() != 1
                 ? Optional.empty()
-                : clause.rating(!awaitsOtherAnswer())
+                : new Verdict(clause)
+                        .rating(!awaitsOtherAnswer())
                         .map(rating -> new FollowUpCommand.Rate(
                                 surveyed.get(0), rating.score(), true, rating.remark(), clause.words()));
     }

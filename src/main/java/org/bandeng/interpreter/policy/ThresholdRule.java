@@ -5,6 +5,7 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Verdict;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
@@ -79,7 +80,7 @@ record ThresholdRule(Turn turn, Readings readings) {
         if (command instanceof FollowUpCommand.NotFixed fault) {
             boolean sure = reaches(Thresholds.SURE, FollowUpCommand.NotFixed.class, same -> same.ticket()
                             .equals(fault.ticket()))
-                    && turn.said().read(fault.words()).saysNotFixed();
+                    && new Verdict(turn.said().read(fault.words())).saysNotFixed();
             return new FollowUpCommand.NotFixed(fault.ticket(), sure, fault.words());
         }
         if (command instanceof FollowUpCommand.Schedule step) {

@@ -24,6 +24,7 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Verdict;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
@@ -217,7 +218,7 @@ public final class CommandBuilder {
     /** Said again at the question whether to reopen, it is the answer. */
     private Command notFixed(KnownTicket ticket, Input.Words words) {
         return situation.isAskedToReopen()
-                        && Clause.of(situation, message).read(words).saysNotFixed()
+                        && new Verdict(Clause.of(situation, message).read(words)).saysNotFixed()
                 ? new DialogCommand.Answer(Input.Words.of(Answer.of(true).text()))
                 : new FollowUpCommand.NotFixed(ticket, words);
     }

@@ -1,0 +1,47 @@
+package org.bandeng.interpreter.clause;
+
+import java.util.Optional;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.RatingParser;
+import org.bandeng.dialog.YesNo;
+import org.bandeng.interpreter.QuestionForms;
+
+/** Reads what a resident says about finished work. */
+public record Verdict(Clause said) {
+
+    /** A score, and the comment beside it. */
+    public record Rating(int score, String remark) {}
+
+    /**
+     * Returns the rating, if there is both a score and a comment.
+     *
+     * @param bare whether a number without 分 may be a score
+     */
+    public Optional<Rating> rating(boolean bare) {
+        String rated = bare ? RatingParser.withUnit(said.text()) : said.text();
+        return RatingParser.parse(rated).stream()
+                .mapToObj(score -> new Rating(score, RatingParser.remark(rated)))
+                .filter(rating -> !rating.remark().isEmpty())
+                .findFirst();
+    }
+
+    /** After a resolution the model expects a fault, and finds one in 还没顾上看呢 too. So a clause must be an exact phrase, or a report. */
+    public boolean saysNotFixed() {
+        return said.parts().stream().anyMatch(part -> part.isListed("not-fixed"))
+                || (!mayNotKnow(said)
+                        && said.parts().stream()
+                                .anyMatch(part -> !part.has(QuestionForms.MARKS) && part.mayBeReport()));
+    }
+
+    /** 嗯 还没看呢 begins like a yes, but says that the resident does not know. */
+    public boolean isHalfYes() {
+        return YesNo.inOwnWords(said.text()) == YesNo.YES
+                && said.parts().stream().anyMatch(part -> !part.isYes() && mayNotKnow(part))
+                && !saysNotFixed();
+    }
+
+    /** What has not happened (没) may be the sender's own check. */
+    private static boolean mayNotKnow(Clause clause) {
+        return clause.has(Cue.NOT_YET) || AnswerPatterns.isUnknown(clause.text());
+    }
+}

@@ -230,9 +230,9 @@ public class DraftService {
         return StoryFile.read(dialogs.updatedFolder(), (nameOf(file) + ".test.yaml")::equals);
     }
 
-    /** Returns the stories that the draft breaks. A story that fails in the same way with the published text is not the draft's fault. */
-    public Mono<List<Problem>> brokenStories(String file, String text) {
-        return withDraft(file, text, (release, directory) -> stories(file).stream()
+    /** Returns the stories that the draft breaks. A story that fails in the same way with the published text is not the draft's fault. Blocks. */
+    public List<Problem> brokenStories(String file, DialogRelease release, PlaceDirectory directory) {
+        return stories(file).stream()
                 .flatMap(story -> {
                     List<StoryPlayer.Mismatch> before =
                             new StoryPlayer(dialogs.release(), directory, new Coverage()).play(story);
@@ -246,7 +246,7 @@ public class DraftService {
                         each.line(),
                         1,
                         "the story \"%s\" now goes differently: %s".formatted(each.title(), each.found())))
-                .toList());
+                .toList();
     }
 
     private <T> Mono<T> withDraft(String file, String text, BiFunction<DialogRelease, PlaceDirectory, T> work) {

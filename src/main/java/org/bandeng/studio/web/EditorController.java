@@ -115,10 +115,9 @@ class EditorController {
                 .collectList()
                 .flatMap(turns -> places.directory().flatMap(directory -> publisher
                         .checkDraft(file, draft.text)
-                        .map(release -> new Replay(dialogs.release(), release, directory).run(turns))))
-                .doOnNext(outcome -> model.addAttribute("replayed", outcome))
-                .then(drafts.brokenStories(file, draft.text))
-                .doOnNext(broken -> model.addAttribute("warnings", broken))
+                        .doOnNext(release -> model.addAttribute(
+                                        "replayed", new Replay(dialogs.release(), release, directory).run(turns))
+                                .addAttribute("warnings", drafts.brokenStories(file, release, directory)))))
                 .thenReturn(REPORT);
     }
 

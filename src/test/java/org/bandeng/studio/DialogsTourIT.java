@@ -98,6 +98,7 @@ class DialogsTourIT {
             desk.find("#publish:enabled");
             assertThat(Files.readString(FOLDER.resolve("parking.yaml"))).isEqualTo(before);
 
+            desk.waitUpTo(SOON.multipliedBy(2));
             writes(desk, before.replace(asked, willAsk));
             desk.press("拿真实对话试");
             desk.awaitWords("#replay", willAsk);

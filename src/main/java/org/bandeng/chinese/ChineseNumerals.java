@@ -3,6 +3,9 @@ package org.bandeng.chinese;
 /** Parses Chinese numerals below a thousand: 三, 十二, 二百五, 五零一. */
 public final class ChineseNumerals {
 
+    /** A regular expression for one digit of a building, a unit or a floor. */
+    public static final String NUMBER = "[0-9一二三四五六七八九十]";
+
     private static final String DIGITS = "零一二三四五六七八九";
 
     private ChineseNumerals() {}

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.TextPattern;
 
 /** How a text answers a yes-or-no question. This is the only reader of yes and no: the more a wrong yes would cost, the stricter the method. */
@@ -58,8 +59,6 @@ public enum YesNo {
 
     /** A word that is said up to four times, with an 嗯 before it or a particle of a dialect after it: 对对对, 不用不用, 嗯是的, 是嘞. */
     private static final TextPattern STRESSED = TextPattern.compile("嗯?(.{1,3}?)\\1{0,3}[嘞滴哩噻]?");
-
-    private static final Pattern CLAUSE_END = Pattern.compile("[，,。.！!；;、\\s]+");
 
     /** Reads a text that says yes or no, and at most some polite words beside. */
     public static YesNo of(String text) {
@@ -127,10 +126,7 @@ public enum YesNo {
      * @param list names the confirmation's own words, which count beside {@code yes-words}
      */
     public static YesNo toConfirmation(String text, String list, NotificationTexts texts) {
-        List<String> clauses = clauses(text);
-        if (clauses.isEmpty()) {
-            return OTHER;
-        }
+        List<String> clauses = Clauses.of(text);
         Predicate<String> exact = clause -> texts.isListed("yes", clause) || texts.isListed(list, clause);
         if (clauses.stream().allMatch(exact) || endsWithOwnWord(text, list, texts)) {
             return YES;
@@ -153,10 +149,7 @@ public enum YesNo {
 
     /** Reads whether somebody is in danger. Only the listed words deny it; 不用 and 不行 do not. */
     public static YesNo toDanger(String text, NotificationTexts texts) {
-        List<String> clauses = clauses(text);
-        if (clauses.isEmpty()) {
-            return OTHER;
-        }
+        List<String> clauses = Clauses.of(text);
         if (clauses.stream().allMatch(clause -> texts.isListed("no-danger", clause))) {
             return NO;
         }
@@ -177,16 +170,12 @@ public enum YesNo {
 
     /** Returns whether a clause of the text is one of the listed denials of danger: 没有，是在烧烤. */
     public static boolean hasDenialOfDanger(String text, NotificationTexts texts) {
-        return clauses(text).stream().anyMatch(clause -> texts.isListed("no-danger", clause));
+        return Clauses.of(text).stream().anyMatch(clause -> texts.isListed("no-danger", clause));
     }
 
     /** Returns whether normalized words could answer any question, because they do not say what they accept or refuse: 好的, 算了. */
     public static boolean fitsAnyQuestion(String plain) {
         return SHORT_REPLY.matcher(plain).matches();
-    }
-
-    private static List<String> clauses(String text) {
-        return CLAUSE_END.splitAsStream(text.strip()).toList();
     }
 
     /** Returns whether it is a yes or a no. */

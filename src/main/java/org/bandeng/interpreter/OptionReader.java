@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.YesNo;
@@ -39,7 +40,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
 
     private static final int LONGEST_ANSWER = 60;
     private static final String NUMERALS = "一二三四五六七八九";
-    private static final Pattern PAUSE = Pattern.compile("[,，。.!！;；:：~\\s]+|(?<=同意|赞成|支持|反对)(?=因为|但是|不过)");
+    private static final Pattern BEFORE_REASON = Pattern.compile("(?<=同意|赞成|支持|反对)(?=因为|但是|不过)");
 
     private static final Pattern NUMBER = Pattern.compile("(?:方案|选项|第){0,2}([1-9一二三四五六七八九])[个项号条种]?(?:方案|选项)?");
     private static final Pattern ADDRESS_GOES_ON = Pattern.compile("[0-9号栋幢楼层室点]|单元");
@@ -115,8 +116,9 @@ public record OptionReader(ChatQuestion question, Recency recency) {
                 .or(() -> Optional.of(new Match("", "")).filter(unclear -> isAttempt(normalize(text))));
     }
     /** Matches an answer with a comment, such as 不同意，晚上太吵 or 晚上太黑了，同意装. */
-    private Optional<Match> withComment(String text) {
-        List<MatchResult> pauses = PAUSE.matcher(text).results().limit(8).toList();
+    private Optional<Match> withComment(String written) {
+        String text = BEFORE_REASON.matcher(written).replaceAll("，");
+        List<MatchResult> pauses = Clauses.gaps(text).limit(8).toList();
         for (int i = pauses.size() - 1; i >= 0; i--) {
             String before = text.substring(0, pauses.get(i).start());
             String after = text.substring(pauses.get(i).end());
@@ -239,7 +241,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
                         + except.group(2)
                 : narrow;
         Map<String, Boolean> verdicts = new TreeMap<>();
-        for (String clause : clauses(clauses)) {
+        for (String clause : splitAtVerdicts(clauses)) {
             String named = ALL.matcher(clause).replaceAll("");
             boolean approves = !has(NEGATION, named) && !named.matches(".*[算免]了.*");
             List<String> items = Stream.of(VERDICT.matcher(named)
@@ -273,7 +275,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
     }
 
     /** Splits where a verdict ends, or where it begins if the resident puts verdicts first. */
-    private static List<String> clauses(String text) {
+    private static List<String> splitAtVerdicts(String text) {
         return Stream.of(text.split("(?<![1-9]),|,(?![1-9])|[;。!]"))
                 .flatMap(part -> {
                     Matcher verdict = VERDICT.matcher(part);

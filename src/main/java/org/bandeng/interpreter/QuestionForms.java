@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.TextPattern;
 import org.springframework.core.io.ClassPathResource;
 import org.yaml.snakeyaml.Yaml;
@@ -39,13 +40,13 @@ public enum QuestionForms {
 
     /** Returns whether a clause of the text has the form of a question. */
     public static boolean isQuestion(String text) {
-        return Clauses.withMarks(text).anyMatch(QuestionForms::isMarked);
+        return Clauses.of(text).stream().anyMatch(QuestionForms::isMarked);
     }
 
     /** Returns whether a text threatens or reproaches, and asks nothing besides. */
     public static boolean isProtest(String text) {
         return (THREAT.occurIn(text) || RHETORICAL.occurIn(text))
-                && Clauses.withMarks(text).noneMatch(clause -> isMarked(clause) && !RHETORICAL.occurIn(clause))
+                && Clauses.of(text).stream().noneMatch(clause -> isMarked(clause) && !RHETORICAL.occurIn(clause))
                 && !text.contains("问");
     }
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Excerpt;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +24,6 @@ public final class PassageClassifier {
     private static final double PASSAGE_WEIGHT = 0.75;
 
     private static final int MAX_LENGTH = 300;
-
-    private static final Pattern PAUSE = Pattern.compile("[，,。！!？?；;：:\\s]+");
 
     private final Categorizer categorizer;
 
@@ -61,7 +59,7 @@ public final class PassageClassifier {
     /** Each clause begins a passage, which takes further clauses until it is long enough. */
     private static List<String> passages(String text) {
         List<String> clauses =
-                PAUSE.splitAsStream(text).map(PlainText::withoutAddress).toList();
+                Clauses.of(text).stream().map(PlainText::withoutAddress).toList();
         List<String> passages = new ArrayList<>();
         for (int first = 0; first < clauses.size(); first++) {
             StringBuilder passage = new StringBuilder();

@@ -7,15 +7,18 @@ import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class YesNoTest {
 
+    private static final NotificationTexts TEXTS =
+            DialogRelease.read(Path.of("dialogs")).notices();
+
     @Test
     void whatConfirmsIsAYesToEveryQuestion() {
-        NotificationTexts texts = DialogRelease.read(Path.of("dialogs")).notices();
 
-        assertThat(texts.listed("yes")).isNotEmpty().allSatisfy(word -> assertThat(new YesNo[] {
-                    YesNo.of(word), YesNo.inOwnWords(word), YesNo.toJoining(word), YesNo.toDanger(word, texts)
+        assertThat(TEXTS.listed("yes")).isNotEmpty().allSatisfy(word -> assertThat(new YesNo[] {
+                    YesNo.of(word), YesNo.inOwnWords(word), YesNo.toJoining(word), YesNo.toDanger(word, TEXTS)
                 })
                 .as(word)
                 .containsOnly(YesNo.YES));
@@ -35,5 +38,13 @@ class YesNoTest {
     })
     void aRepeatedWordCountsOnce(String text, YesNo expected) {
         assertThat(YesNo.of(text)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "。", "，，", "？"})
+    void punctuationAloneAnswersNothing(String text) {
+        assertThat(YesNo.toConfirmation(text, "withdraw", TEXTS)).isEqualTo(YesNo.OTHER);
+        assertThat(YesNo.toDanger(text, TEXTS)).isEqualTo(YesNo.OTHER);
+        assertThat(YesNo.hasDenialOfDanger(text, TEXTS)).isFalse();
     }
 }

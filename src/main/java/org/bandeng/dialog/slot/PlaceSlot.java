@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
@@ -53,8 +54,6 @@ public record PlaceSlot(boolean home) implements SlotType {
     /** Chooses every place of a list: 都是, 两个都坏了. */
     private static final Pattern ALL =
             Pattern.compile("(?:这?[两三几][个栋]?(?:单元|楼)?|俩|全)?都(?!不[是对在知清晓记像]|没有[啊呀呢。]?$|没坏|错|行|可以).{1,4}");
-
-    private static final Pattern CLAUSE_END = Pattern.compile("[，,。！!？?；;\\n]+");
 
     private static final int SHORTEST = 2;
     private static final int LONGEST_NAME = 10;
@@ -155,7 +154,7 @@ public record PlaceSlot(boolean home) implements SlotType {
 
     /** Returns the clauses that say where, or a few words that may be a name. A sentence is never stored as a place. */
     public static String description(String words) {
-        List<String> clauses = CLAUSE_END.splitAsStream(words).toList();
+        List<String> clauses = Clauses.punctuated(words);
         List<String> where = clauses.stream()
                 .filter(clause -> clause.length() <= LONGEST_DESCRIPTION
                         && (isSomewhere(clause) || AnswerPatterns.isUnknown(clause)))

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
@@ -15,7 +16,6 @@ import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Subjects;
 import org.bandeng.dialog.YesNo;
-import org.bandeng.interpreter.Clauses;
 import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
@@ -219,8 +219,7 @@ public record Clause(
 
     /** Returns whether a cue stands in a question that is answered with yes or no. */
     public boolean doubts(Cue cue) {
-        return Clauses.withMarks(text)
-                .map(this::read)
+        return parts().stream()
                 .anyMatch(part -> (part.has(cue) || parts().size() == 1)
                         && (part.text.endsWith("吗") || AnswerPatterns.hasQuestionMark(part.text)));
     }

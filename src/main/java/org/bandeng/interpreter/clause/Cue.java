@@ -1,9 +1,9 @@
 package org.bandeng.interpreter.clause;
 
 import java.util.List;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.data.Coded;
 import org.bandeng.dialog.NotificationTexts;
-import org.bandeng.interpreter.Clauses;
 
 /** A list of words that a rule looks for. Those without words of their own are the office's notices {@code CODE-words}. */
 public enum Cue implements Coded {

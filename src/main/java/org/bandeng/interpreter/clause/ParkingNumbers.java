@@ -1,9 +1,9 @@
 package org.bandeng.interpreter.clause;
 
+import org.bandeng.chinese.Clauses;
 import org.bandeng.community.ParkingDetails;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.CorrectionParser;
-import org.bandeng.interpreter.Clauses;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.nlu.privacy.ParkingReader;
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.dialog.CorrectionParser;
@@ -26,9 +27,8 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
 
     private static final String NUMBER = "[0-9一二三四五六七八九十]";
 
-    /** A blank inside an address ends no clause. */
-    private static final Pattern CLAUSE_END = Pattern.compile("[，,。！!？?；;\\n]+| (?!(?<=[住在是] )" + NUMBER
-            + "|(?<=(?:号楼|[栋幢座]) )" + NUMBER + "{1,2}单元|(?<=单元 )(?:[0-9]{3}|" + NUMBER + "{1,2}[楼层]))");
+    /** The address in 我住 3号楼 belongs to the words before it. */
+    private static final TextPattern LEADING_BLANK = TextPattern.compile("(?<=[住在是]) (?=" + NUMBER + ")");
 
     private static final TextPattern MISTAKE = TextPattern.compile(
             "(?<!别.)错了|(?<!别)[说写打记搞弄报填发]错|说差了|[写记]成|不对(?![劲头])|更正|纠正|改[成到为一]|[楼栋元]改|地[址点]|我[说报写]的是|怎么[成写记是变]|应该[是在]|其实[是在]|才对|室?是我家|^不是[，, ]");
@@ -82,10 +82,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
                 || (!mistake && CONTRAST.matcher(text).find())) {
             return Optional.empty();
         }
-        List<String> clauses = CLAUSE_END
-                .splitAsStream(QUOTED.replaceAll(text, "，"))
-                .filter(clause -> !clause.isBlank())
-                .toList();
+        List<String> clauses = Clauses.of(LEADING_BLANK.replaceAll(QUOTED.replaceAll(text, "，"), ""));
         Predicate<String> lives = LIVES_THERE.asPredicate();
         // The address may stand apart from the words that call it the resident's: 俺在他楼上住 1号楼1单元201.
         Predicate<String> ownAddress =

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.dialog.AnswerPatterns;
-import org.bandeng.interpreter.Clauses;
 import org.bandeng.interpreter.clause.Clause.Problem;
 
 /** Finds the problems in words that may name several. */

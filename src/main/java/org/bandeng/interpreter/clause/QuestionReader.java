@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.bandeng.community.settings.Fact;
 import org.bandeng.interpreter.AskedQuestion;
 import org.bandeng.interpreter.AskedQuestion.Topic;
-import org.bandeng.interpreter.Clauses;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Label;
@@ -49,7 +48,7 @@ public record QuestionReader(Situation situation, Clause said) {
 
     /** Returns the message's questions in order. */
     public List<AskedQuestion> read() {
-        List<AskedQuestion> questions = clauses(said)
+        List<AskedQuestion> questions = said.parts().stream()
                 .filter(clause -> clause.text().length() > 1
                         && (clause.isQuestion() || officeTopic(clause).isPresent()))
                 .limit(MAX_QUESTIONS)
@@ -60,7 +59,7 @@ public record QuestionReader(Situation situation, Clause said) {
         }
         // Who asks and what they ask often stand in two clauses: 我是租房的 可以报修不.
         return questions.size() <= 1 && said.has(QuestionForms.WHO_MAY_REPORT) && said.isQuestion()
-                ? clauses(said)
+                ? said.parts().stream()
                         .filter(Clause::isQuestion)
                         .limit(1)
                         .map(clause -> new AskedQuestion(clause.text(), Topic.WHO_MAY_REPORT))
@@ -70,14 +69,10 @@ public record QuestionReader(Situation situation, Clause said) {
 
     /** Returns the clauses that are none of the questions. */
     public static List<Clause> besides(List<AskedQuestion> questions, Clause words) {
-        return clauses(words)
+        return words.parts().stream()
                 .filter(clause -> questions.stream()
                         .noneMatch(question -> question.words().contains(clause.text())))
                 .toList();
-    }
-
-    private static Stream<Clause> clauses(Clause words) {
-        return Clauses.withMarks(words.text()).map(words::read);
     }
 
     /** Returns whether words ask something in any form: 我想办居住证. */

@@ -25,11 +25,15 @@ public record Verdict(Clause said) {
                 .findFirst();
     }
 
-    /** After a resolution the model expects a fault, and finds one in 还没顾上看呢 too. So a clause must be an exact phrase, or a report. */
+    /**
+     * After a resolution the model expects a fault, and finds one in 还没顾上看呢 too. So a clause must be an exact phrase, or a report.
+     * A question mark alone makes it a reproach: 贴个胶带就叫修？
+     */
     public boolean saysNotFixed() {
         return said.parts().stream().anyMatch(part -> part.isListed("not-fixed"))
                 || (!mayNotKnow(said)
                         && said.parts().stream()
+                                .map(part -> part.without("？").without("?"))
                                 .anyMatch(part -> !part.has(QuestionForms.MARKS) && part.mayBeReport()));
     }
 

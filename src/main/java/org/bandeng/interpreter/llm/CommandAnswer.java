@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.dialog.Script;
-import org.bandeng.interpreter.Clauses;
 import org.bandeng.interpreter.command.Label;
 import tools.jackson.databind.JsonNode;
 

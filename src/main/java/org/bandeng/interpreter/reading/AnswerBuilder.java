@@ -2,6 +2,7 @@ package org.bandeng.interpreter.reading;
 
 import java.util.List;
 import java.util.Optional;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
@@ -11,7 +12,6 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.SlotType;
-import org.bandeng.interpreter.Clauses;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;

@@ -3,11 +3,11 @@ package org.bandeng.nlu.time;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.nlu.ChineseNumbers;
 
 /**
@@ -55,9 +55,10 @@ public record VisitTimeChange(LocalDateTime now, LocalDateTime standing) {
 
     /** Looks at the character before a match and at the rest of its clause: 别晚半小时, 这个点不行. */
     private static boolean isRefused(String message, Matcher found) {
-        List<String> rest = VisitTimeText.clauses(message.substring(found.end()));
-        return VisitTimeReader.isAway(
-                message.substring(Math.max(0, found.start() - 1), found.start()) + (rest.isEmpty() ? "" : rest.get(0)));
+        String rest = message.substring(found.end());
+        boolean ends = rest.isEmpty() || Clauses.isPunctuation(rest.charAt(0));
+        return VisitTimeReader.isAway(message.substring(Math.max(0, found.start() - 1), found.start())
+                + (ends ? "" : VisitTimeText.clauses(rest).get(0)));
     }
 
     private static Duration amountOf(Matcher shift) {

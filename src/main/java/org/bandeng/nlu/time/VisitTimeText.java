@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.nlu.ChineseNumbers;
 
 /** Prepares spoken words about a visit for {@link TimeReader}. */
@@ -26,8 +27,8 @@ final class VisitTimeText {
             standard("元旦节?(?![节以之过]?[前后]|假|期间|放)", "1月1日"));
 
     private static final String CANNOT = "不行|不成|不中|不得行|不得空|没得?空|没时间|不方便|不在家|[来去到]不了|没人|有事|太早|太晚|排满了|够呛|来不到|不过来";
-    private static final Pattern CLAUSE_END = Pattern.compile(
-            "[，,。！!？?；;\\s]+|(?<=" + CANNOT + ")(?![了的啊呀吗])|(?<=(?:" + CANNOT + ")了)|(?=改|要不|换[成到周]|挪到|推到|推迟到|提前到)");
+    private static final Pattern UNMARKED_END =
+            Pattern.compile("(?<=" + CANNOT + ")(?![了的啊呀吗])|(?<=(?:" + CANNOT + ")了)|(?=改|要不|换[成到周]|挪到|推到|推迟到|提前到)");
 
     /** A pause inside one time: 明天 下午，三点. */
     private static final Pattern INNER_PAUSE =
@@ -61,8 +62,8 @@ final class VisitTimeText {
         for (Map.Entry<Pattern, String> each : STANDARD) {
             text = each.getKey().matcher(text).replaceAll(each.getValue());
         }
-        return List.of(CLAUSE_END.split(
-                ASKING.matcher(INNER_PAUSE.matcher(text).replaceAll("")).replaceAll("吧")));
+        String stated = ASKING.matcher(INNER_PAUSE.matcher(text).replaceAll("")).replaceAll("吧");
+        return Clauses.of(UNMARKED_END.matcher(stated).replaceAll("，").replaceAll("[?？]", "，"));
     }
 
     /** Returns whether words about the date are left beside those that name one day: 元旦过后的 before 周二. */

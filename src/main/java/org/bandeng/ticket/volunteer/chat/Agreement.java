@@ -2,8 +2,8 @@ package org.bandeng.ticket.volunteer.chat;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.dialog.YesNo;
-import org.bandeng.interpreter.Clauses;
 
 /** Reads whether a volunteer agrees in their own words. A yes reveals a neighbour's address, so any reservation makes it none. */
 final class Agreement {

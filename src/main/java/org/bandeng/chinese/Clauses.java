@@ -1,16 +1,13 @@
-package org.bandeng.interpreter;
+package org.bandeng.chinese;
 
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.StringTokenizer;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bandeng.chinese.ResourceLines;
-import org.bandeng.chinese.WordList;
 
-/** Finds where one command of a message may end and the next begin. */
+/** Cuts a message into clauses, and finds where one of its commands may end and the next begin. */
 public final class Clauses {
 
     /** The number of parts grows with the square of this. */
@@ -25,8 +22,17 @@ public final class Clauses {
     /** The words that announce another subject. They only allow a cut; the model decides. */
     public static final WordList CONNECTIVES = new WordList(ResourceLines.of("/understanding/connectives.txt"));
 
-    /** A question ends with its mark, and a list does not end it. */
-    private static final Pattern QUESTION_END = Pattern.compile("[，,。！!；;：\\s]+|(?<=[?？吗])(?![?？])");
+    /** A list and a range end no clause, and neither does the point or colon of a number: 东门、南门, 2~3点, 8:30. */
+    private static final String MARK = "[，,。！!；;…\\n]|(?<=[了啊吧呀哈哦])[、~～]|(?<!\\w)[.:：]|[.:：](?![\\w/])";
+
+    /** Many people type a blank for a comma, but also between the parts of an address. */
+    private static final String BLANK =
+            "[\\t\\r\u3000]| (?!(?<=(?:号楼|[栋幢座]) )%1$s{1,2}单元|(?<=单元 )(?:[0-9]{3}|%1$s{1,2}[楼层]))"
+                    .formatted(ChineseNumerals.NUMBER);
+
+    private static final String AFTER_QUESTION = "(?<=[?？吗])(?![?？])";
+    private static final Pattern GAP = Pattern.compile("(?:" + MARK + "|" + BLANK + ")++|" + AFTER_QUESTION);
+    private static final Pattern WRITTEN_GAP = Pattern.compile("(?:" + MARK + ")++|" + AFTER_QUESTION);
 
     private Clauses() {}
 
@@ -41,17 +47,25 @@ public final class Clauses {
         return Stream.concat(inner, Stream.of(0, text.length())).sorted().toList();
     }
 
-    /** Returns all clauses of a text, without their punctuation; the text itself if it has none. */
+    /** Returns the clauses without their punctuation, but with a question's mark; the text itself if it has none. */
     public static List<String> of(String text) {
-        List<String> clauses = Collections.list(new StringTokenizer(text, PAUSES + STOPS + "：")).stream()
-                .map(String::valueOf)
-                .toList();
+        return split(text, GAP);
+    }
+
+    /** Cuts only at punctuation, for a description whose blanks may stand between single words: 活动中心 旁边. */
+    public static List<String> punctuated(String text) {
+        return split(text, WRITTEN_GAP);
+    }
+
+    private static List<String> split(String text, Pattern gap) {
+        List<String> clauses =
+                gap.splitAsStream(text).filter(clause -> !clause.isBlank()).toList();
         return clauses.isEmpty() ? List.of(text) : clauses;
     }
 
-    /** Returns the clauses that may be questions, each with its question mark. */
-    public static Stream<String> withMarks(String text) {
-        return QUESTION_END.splitAsStream(text).filter(clause -> !clause.isEmpty());
+    /** Returns what stands between the clauses. */
+    public static Stream<MatchResult> gaps(String text) {
+        return GAP.matcher(text).results();
     }
 
     public static boolean beginsWithConnective(String text) {

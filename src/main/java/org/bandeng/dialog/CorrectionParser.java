@@ -1,9 +1,9 @@
 package org.bandeng.dialog;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.Denials;
 import org.bandeng.chinese.TextPattern;
 
 /** Parses a resident's correction of an earlier answer: 不对，是3单元; 刚才说错了，是路灯; 不是2单元，是3单元. */
@@ -26,24 +26,11 @@ public final class CorrectionParser {
     private static final TextPattern OURS =
             TextPattern.compile("^.{2,30}(?:我这[儿里边]|我们?家|我们这[儿里边]?|我住)(?:的)?(?:是|在)(?!顶楼|底楼|.[楼层]$)(.+)$");
 
-    /** Matches the negated part of a correction, such as 不是3号楼. */
-    private static final TextPattern DENIED =
-            TextPattern.compile("(?:(?<!是)不是|不叫|并非|不在|没在)([^，,。！!\\s]{1,12}?)(?=而?是|在|[，,。！!\\s]|$)");
-
     private CorrectionParser() {}
-
-    /** Returns what the words deny: 3号楼 in 不是3号楼 是5号楼. */
-    public static List<String> denied(String words) {
-        return DENIED.matcher(words).results().map(found -> found.group(1)).toList();
-    }
-
-    public static String withoutDenials(String words) {
-        return DENIED.replaceAll(words, "").strip();
-    }
 
     /** Removes the negated part of a correction: 不是3号楼 是5号楼 becomes 是5号楼. */
     public static String withoutNegatedPart(String words) {
-        String rest = withoutDenials(words);
+        String rest = Denials.removeFrom(words);
         Matcher ours = OURS.matcher(rest);
         if (ours.matches()) {
             return ours.group(1).strip();

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.chinese.Denials;
 import org.bandeng.chinese.FuzzyPinyin;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.AnswerPatterns;
@@ -23,7 +24,7 @@ import org.bandeng.dialog.YesNo;
  */
 public record ChoiceSlot(Map<String, Option> options) implements SlotType {
 
-    private static final Pattern NEGATION = Pattern.compile("(不是|并非|不在|没在|没有|不要|不属于|不算)$");
+    private static final Pattern NEGATION = Pattern.compile("(?:" + Denials.WORDS + "|没有|不要|不属于|不算)$");
     /** So short a word is in an estate's name only by chance: nothing is loose in 松苑. */
     private static final int SHORT_WORD = 2;
 

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.Clauses;
+import org.bandeng.chinese.Denials;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
@@ -244,15 +245,14 @@ public record Clause(
     /** Returns the things that it denies or calls faultless: 停电 in 不是停电, and 灯 in 灯没坏. */
     public Stream<Clause> denied() {
         return Stream.concat(
-                CorrectionParser.denied(text).stream().map(this::read),
-                parts().stream().flatMap(part -> part.faultless().stream()));
+                Denials.in(text).stream().map(this::read), parts().stream().flatMap(part -> part.faultless().stream()));
     }
 
     /** Returns the rest beside what it has {@link #denied}. */
     public Clause affirmed() {
         return read(parts().stream()
                 .filter(part -> part.faultless().isEmpty())
-                .map(part -> CorrectionParser.withoutDenials(part.text))
+                .map(part -> Denials.removeFrom(part.text))
                 .collect(Collectors.joining("，")));
     }
 

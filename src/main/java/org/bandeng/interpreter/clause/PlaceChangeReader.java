@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.bandeng.chinese.Clauses;
+import org.bandeng.chinese.Denials;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.dialog.CorrectionParser;
@@ -115,7 +116,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     private Optional<PlaceChange> among(List<String> clauses, Predicate<String> aside, String text, boolean mistake) {
         List<String> kept = clauses.stream().filter(aside.negate()).toList();
         List<String> naming = kept.stream()
-                .filter(clause -> !CorrectionParser.withoutDenials(clause).isEmpty())
+                .filter(clause -> !Denials.removeFrom(clause).isEmpty())
                 .map(CorrectionParser::withoutNegatedPart)
                 .filter(this::namesPlace)
                 .toList();
@@ -192,8 +193,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
 
     boolean ownsMistake(String text) {
         return MISTAKE.occursIn(text)
-                || CorrectionParser.denied(text).stream()
-                        .anyMatch(denied -> namesPlace(denied) || denied.endsWith("家"));
+                || Denials.in(text).stream().anyMatch(denied -> namesPlace(denied) || denied.endsWith("家"));
     }
 
     /** 我家 alone is no address here, because residents say it of their children and their cars too. */
@@ -205,7 +205,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     private boolean saysOnlyWhere(String words, PlaceMatch place) {
         Place named = known.reader().placeWithId(place.one().value());
         String said = report + known.name() + place.one().name() + (named == null ? "" : named.aliases());
-        String rest = CorrectionParser.withoutDenials(MISTAKE.replaceAll(QUOTED.replaceAll(words, " "), " "));
+        String rest = Denials.removeFrom(MISTAKE.replaceAll(QUOTED.replaceAll(words, " "), " "));
         return FILLERS.replaceAll(rest, "")
                         .chars()
                         .filter(sign -> said.indexOf(sign) < 0)

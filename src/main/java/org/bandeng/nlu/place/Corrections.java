@@ -2,6 +2,7 @@ package org.bandeng.nlu.place;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.Denials;
 import org.bandeng.chinese.TextPattern;
 
 /** Removes what a resident takes back or denies: 3号楼，不对，5号楼; 不是3号楼是5号楼. */
@@ -10,9 +11,6 @@ final class Corrections {
     private static final TextPattern TAKEN_BACK =
             TextPattern.compile(".*(?:不对|[说写打弄记搞发填]错了?+|口误|我[说报写]的是(?=[0-9])|[哦啊噢呃]不是?+(?=[, ]|[0-9])"
                     + "|(?<=[, ])不是?(?=[, ])|错了(?=[, ]*(?:应该)?是)|(?<=[楼栋幢座元0-9])[改换][成为到](?=[0-9]))[,。 ]*(?=.)");
-
-    private static final TextPattern DENIED =
-            TextPattern.compile("(?:(?<!是)不(?:是|叫|在(?!家))|并非)(?![^,。!\\s]{1,10}吗|我说)([^,。!\\s是在了]{1,14})");
 
     private static final TextPattern BUILDING = TextPattern.compile("[0-9a-z]\\s*(?:号楼|栋|幢|座|#)|[0-9]-[0-9]");
     private static final Pattern UNIT = Pattern.compile("[0-9]{1,2}\\s*单元");
@@ -31,13 +29,13 @@ final class Corrections {
 
     /** Removes only denied parts. */
     static String withoutDenied(String text) {
-        Matcher denied = DENIED.matcher(text);
+        Matcher denied = Denials.PATTERN.matcher(text);
         if (!denied.find()) {
             return text;
         }
         String before = text.substring(0, denied.start());
         String wrong = denied.group(1);
-        String after = DENIED.replaceAll(text.substring(denied.end()), "");
+        String after = Denials.PATTERN.replaceAll(text.substring(denied.end()), "");
         boolean partly = !BUILDING.occursIn(before) && (UNIT.matcher(wrong).find() || ROOM.occursIn(wrong));
         return before + (partly ? complete(after, wrong) : after);
     }

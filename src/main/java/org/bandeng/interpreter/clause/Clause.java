@@ -32,6 +32,7 @@ import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.DeadlineProtest;
 import org.bandeng.nlu.TodayList;
+import org.bandeng.nlu.danger.ClauseTimes;
 import org.bandeng.nlu.danger.DangerSigns;
 
 /**
@@ -216,6 +217,11 @@ public record Clause(
 
     public boolean isQuestion() {
         return once("question", () -> QuestionForms.isQuestion(text));
+    }
+
+    /** Returns whether all of it recalls or supposes: 上回他在这儿摔过, 万一掉下去砸到人. */
+    public boolean isPastOrSupposed() {
+        return parts().stream().allMatch(part -> ClauseTimes.shipped().isPastOrSupposed(part.text, message.analyses()));
     }
 
     /** Returns whether a cue stands in a question that is answered with yes or no. */

@@ -36,12 +36,21 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
         return words.announcesMatter()
                 || isElsewhere(earlier)
                 || needsOwnTicket(earlier)
-                || (isSure() && words.isChat() && words.has(Cue.ALSO))
+                || (isOwnReport(earlier) && !isBackground());
+    }
+
+    private boolean isOwnReport(Earlier earlier) {
+        return (isSure() && words.isChat() && words.has(Cue.ALSO))
                 || (earlier.ours && probability >= Thresholds.TO_CHANGE && isOtherKind(earlier) && isPlain())
                 || (isSureForItsLength(earlier)
                         && isOtherThing(earlier)
                         && !explains(earlier)
                         && (isPlain() || report.place().named()));
+    }
+
+    /** A fault that is recalled or feared gives weight to the matter: 上个月水管也漏过. Without a fault, the reader is unreliable. */
+    private boolean isBackground() {
+        return words.statesFault() && words.isPastOrSupposed();
     }
 
     /** After a feature's message, which has only a category, the report must name its place or be plainly of another kind. */

@@ -50,7 +50,16 @@ public final class ClauseTimes {
 
     private final CharacterModel model = TrainedModels.shipped().get(examples(), true);
 
-    ClauseTimes() {}
+    private ClauseTimes() {}
+
+    /** Returns the reader with the packaged model. */
+    public static ClauseTimes shipped() {
+        return Shipped.TIMES;
+    }
+
+    private static final class Shipped {
+        static final ClauseTimes TIMES = new ClauseTimes();
+    }
 
     /**
      * Reads the packaged clauses, by label. Those under {@code -} and {@code background} leave the time as it is. The latter name
@@ -118,7 +127,8 @@ public final class ClauseTimes {
                 .toList();
     }
 
-    private boolean isPastOrSupposed(String clause, TextAnalyses analyses) {
+    /** Returns whether one clause surely recalls or supposes. */
+    public boolean isPastOrSupposed(String clause, TextAnalyses analyses) {
         return clause.length() <= LONGEST_CLAUSE
                 && probability(clause, analyses, PAST, SUPPOSED, FEARED, REMARK) >= SURE;
     }

@@ -81,7 +81,7 @@ public final class EmergencyDetector {
     private final DangerScorer scorer;
     private final LongMessageModel longMessages;
     private final MessageTimes messageTimes = new MessageTimes();
-    private final ClauseTimes times = new ClauseTimes();
+    private final ClauseTimes times = ClauseTimes.shipped();
     private final Cache<String, Danger> ahead = Caffeine.newBuilder()
             .maximumSize(1_000)
             .expireAfterWrite(Duration.ofMinutes(1))

@@ -53,6 +53,15 @@ class RemarkOrMatterTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"万一水管冻裂了就麻烦了, 0", "水管冻裂了, 1", "昨天水管也漏了, 1", "上个月修的水管又漏了, 1", "去年装的门禁坏了, 1"})
+    void aFearedFaultIsNoSecondMatter(String words, int reports) {
+        ForcedReadings forced = forced(words, ticket("t1", "lighting", UNIT + "楼道灯坏了", "1m"));
+
+        assertThat(requests(decide(forced, start(words)))).hasSize(reports);
+    }
+
+
+    @ParameterizedTest
     @CsvSource({
         "对讲机坏了走廊灯也不亮, 2",
         "楼道灯不亮垃圾没人收, 2",

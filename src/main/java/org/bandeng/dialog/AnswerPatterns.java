@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
+import org.bandeng.chinese.ChineseNumerals;
 import org.bandeng.chinese.TextPattern;
 
 /** Recognises short answers, such as a number or a refusal. {@link YesNo} reads yes and no. */
@@ -45,9 +46,7 @@ public final class AnswerPatterns {
     /** The variation selector that displays the preceding character as an emoji, as in 5️⃣. */
     private static final int EMOJI_SELECTOR = 0xFE0F;
 
-    private static final String NUMERALS = "一二三四五六七八九";
-
-    private static final String PLACE_FILLERS = NUMERALS + "十零幺两号楼栋幢座单元层室就是在我们家住这那个儿里边的了啊呀吧呢哦嗯小区";
+    private static final String PLACE_FILLERS = "一二三四五六七八九十零幺两号楼栋幢座单元层室就是在我们家住这那个儿里边的了啊呀吧呢哦嗯小区";
 
     private AnswerPatterns() {}
 
@@ -95,12 +94,7 @@ public final class AnswerPatterns {
     /** Parses 2, 二, 第二个 or 选2. Returns 0 if the text contains anything else. */
     public static int ordinal(String words) {
         Matcher ordinal = ORDINAL.matcher(normalize(words));
-        if (!ordinal.matches()) {
-            return 0;
-        }
-        String digit = ordinal.group(1).replace('两', '二');
-        int numeral = NUMERALS.indexOf(digit);
-        return numeral >= 0 ? numeral + 1 : Integer.parseInt(digit);
+        return ordinal.matches() ? ChineseNumerals.parse(ordinal.group(1)) : 0;
     }
 
     /** Whether the resident says that they do not know. */

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.chinese.ChineseNumerals;
 import org.bandeng.chinese.Clauses;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.RatingParser;
@@ -39,7 +40,6 @@ public record OptionReader(ChatQuestion question, Recency recency) {
     }
 
     private static final int LONGEST_ANSWER = 60;
-    private static final String NUMERALS = "一二三四五六七八九";
     private static final Pattern BEFORE_REASON = Pattern.compile("(?<=同意|赞成|支持|反对)(?=因为|但是|不过)");
 
     private static final Pattern NUMBER = Pattern.compile("(?:方案|选项|第){0,2}([1-9一二三四五六七八九])[个项号条种]?(?:方案|选项)?");
@@ -194,7 +194,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
     }
 
     private Optional<String> byNumber(String digit) {
-        int index = Math.max(NUMERALS.indexOf(digit), "123456789".indexOf(digit));
+        int index = ChineseNumerals.parse(digit) - 1;
         return question.options().stream().skip(index).findFirst().map(ChatQuestion.Option::value);
     }
 

@@ -1,5 +1,7 @@
 package org.bandeng.interpreter.clause;
 
+import static org.bandeng.chinese.ChineseNumerals.NUMBER;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -25,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param script the category of that report
  */
 record PlaceChangeReader(KnownPlace known, String report, String script) {
-
-    private static final String NUMBER = "[0-9一二三四五六七八九十]";
 
     /** The address in 我住 3号楼 belongs to the words before it. */
     private static final TextPattern LEADING_BLANK = TextPattern.compile("(?<=[住在是]) (?=" + NUMBER + ")");

@@ -189,9 +189,9 @@ public class TurnAdmission {
         return isBusy() && !isInDanger(sender) ? Mono.delay(GIVING_WAY).then() : Mono.empty();
     }
 
-    /** Returns whether turns wait for the processor, so that work which can wait should. */
+    /** Returns whether turns wait for the processor, so that work which can wait should. They do long before all places are taken. */
     public boolean isBusy() {
-        return turns.get() >= MAX_TURNS;
+        return turns.get() >= MAX_TURNS / 4;
     }
 
     void caughtUp(InboundMessage message) {

@@ -31,7 +31,7 @@ public final class Clauses {
                     .formatted(ChineseNumerals.NUMBER);
 
     private static final String AFTER_QUESTION = "(?<=[?？吗])(?![?？])";
-    private static final Pattern GAP = Pattern.compile("(?:" + MARK + "|" + BLANK + ")++|" + AFTER_QUESTION);
+    private static final Pattern GAP = Pattern.compile("(?![一-龥])(?:" + MARK + "|" + BLANK + ")++|" + AFTER_QUESTION);
     private static final Pattern WRITTEN_GAP = Pattern.compile("(?:" + MARK + ")++|" + AFTER_QUESTION);
 
     private Clauses() {}

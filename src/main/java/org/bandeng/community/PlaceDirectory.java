@@ -143,7 +143,7 @@ public final class PlaceDirectory {
     /** Whether {@code place} is {@code outer} or somewhere in it. */
     public boolean isWithin(Place place, Place outer) {
         Place at = place;
-        while (at != null && !at.id().equals(outer.id())) {
+        while (at != null && at.id().value() != outer.id().value()) {
             at = parentOf(at);
         }
         return at != null;

@@ -132,9 +132,11 @@ public final class RoleAssignments {
         Map<StaffId, Integer> jobs = new HashMap<>();
         return titles.stream()
                 .flatMap(this::roles)
-                .filter(areaRole -> areaRole.holder().isReachable() && isOnDuty(areaRole, office, now))
-                .map(areaRole -> distance(areaRole, reach, place, directory).map(size -> Map.entry(size, areaRole)))
-                .flatMap(Optional::stream)
+                .map(areaRole ->
+                        Map.entry(distance(areaRole, reach, place, directory).orElse(-1), areaRole))
+                .filter(each -> each.getKey() >= 0
+                        && each.getValue().holder().isReachable()
+                        && isOnDuty(each.getValue(), office, now))
                 .sorted(Comparator.comparing(Map.Entry<Integer, AreaRole>::getKey)
                         .thenComparing(each -> each.getValue().rank())
                         .thenComparing(each ->

@@ -127,6 +127,15 @@ public final class NotificationTexts {
         return !AnswerPatterns.hasQuestionMark(text) && normalized(list).contains(AnswerPatterns.normalize(text));
     }
 
+    /** Returns the lists in which the text {@link #isListed}. */
+    public List<String> listsOf(String text) {
+        String plain = AnswerPatterns.normalize(text);
+        return normalizedLists.entrySet().stream()
+                .filter(list -> list.getValue().contains(plain) && !AnswerPatterns.hasQuestionMark(text))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     public Stream<String> listed(String list) {
         return normalized(list).stream();
     }

@@ -8,26 +8,35 @@ final class TermIndex {
 
     private final long[] terms;
 
-    /** Positions counted from 1; 0 is an empty slot. */
+    /** Positions counted from 1; 0 is an empty slot. The spare bits hold a part of the hash, so that few other terms are fetched. */
     private final int[] slots;
+
+    private final int positionMask;
 
     /** @param terms without duplicates */
     TermIndex(long[] terms) {
         this.terms = terms;
-        this.slots = new int[terms.length * 3 / 2 + 1];
+        this.slots = new int[terms.length * 5 / 4 + 1];
+        this.positionMask = 2 * Integer.highestOneBit(terms.length + 1) - 1;
         for (int i = 0; i < terms.length; i++) {
-            slots[slotOf(terms[i])] = i + 1;
+            slots[slotOf(terms[i])] = fingerprint(terms[i]) | (i + 1);
         }
     }
 
     /** Returns the position of a term; -1 if it is unknown. */
     int positionOf(long term) {
-        return slots[slotOf(term)] - 1;
+        return (slots[slotOf(term)] & positionMask) - 1;
+    }
+
+    private int fingerprint(long term) {
+        return (int) ((term * SPREAD) >>> Byte.SIZE) & ~positionMask;
     }
 
     private int slotOf(long term) {
+        int fingerprint = fingerprint(term);
         int slot = (int) ((((term * SPREAD) >>> Integer.SIZE) * slots.length) >>> Integer.SIZE);
-        while (slots[slot] != 0 && terms[slots[slot] - 1] != term) {
+        while (slots[slot] != 0
+                && ((slots[slot] & ~positionMask) != fingerprint || terms[(slots[slot] & positionMask) - 1] != term)) {
             slot = slot + 1 == slots.length ? 0 : slot + 1;
         }
         return slot;

@@ -3,7 +3,6 @@ package org.bandeng.conversation.command;
 import java.util.List;
 import java.util.function.Function;
 import org.bandeng.conversation.MessageContext;
-import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -44,11 +43,11 @@ public class FeatureCommands {
                                 || message.alarm().isEmpty())
                         .map(words -> new GeneralCommand.Feature(
                                 command.name(), GeneralCommand.Feature.Trigger.EXACT, 0, words, "", ""))));
-        NotificationTexts texts = context.release().notices();
+        List<String> lists = context.release().notices().listsOf(message.text());
         Flux<Command> byPhrase = Flux.fromIterable(commands)
                 .map(ChatCommand::name)
                 .distinct()
-                .filter(name -> texts.wording().containsKey(name + "-words") && texts.isListed(name, message.text()))
+                .filter(lists::contains)
                 .map(name -> new GeneralCommand.Feature(
                         name, GeneralCommand.Feature.Trigger.PHRASE, 0, message.text(), "", ""));
         return exact.concatWith(byPhrase)

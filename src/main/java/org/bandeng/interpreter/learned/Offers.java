@@ -85,6 +85,9 @@ record Offers(Situation situation) {
             case SET_HOME, SET_CONTACT, REQUEST_PERSON, UNCLEAR -> NO_TARGET;
             case FEATURE -> when(situation.sender().staff() || !OF_STAFF.contains(kind));
             case WORK -> kind.equals("list") ? when(situation.sender().staff()) : tickets(KnownTicket::isAssigned);
+            case SHOW_STATUS, COMPLAIN ->
+                Stream.concat(aboutTicket(verb, kind).stream(), NO_TARGET.stream())
+                        .toList();
             default -> aboutTicket(verb, kind);
         };
     }
@@ -118,6 +121,9 @@ record Offers(Situation situation) {
     }
 
     private List<String> aboutTicket(Verb verb, String kind) {
+        if (situation.tickets().isEmpty()) {
+            return List.of();
+        }
         Predicate<KnownTicket> recentlyWithdrawn = ticket -> ticket.isOwn()
                 && ticket.status() == KnownTicket.Status.WITHDRAWN
                 && ticket.isToldWithin(verb == Verb.RESTORE ? ENDED_WINDOW : KnownTicket.REPLY_WINDOW);
@@ -128,8 +134,7 @@ record Offers(Situation situation) {
         Predicate<KnownTicket> known = open.or(ticket -> ticket.isFinished() && ticket.isToldWithin(ENDED_WINDOW));
         return switch (verb) {
             case COMMENT, ASK_ABOUT -> reported(current);
-            case SHOW_STATUS, COMPLAIN ->
-                Stream.concat(reported(known).stream(), NO_TARGET.stream()).toList();
+            case SHOW_STATUS, COMPLAIN -> reported(known);
             case URGE, RAISE_PRIORITY -> reported(open);
             case RELOCATE -> reported(ticket -> ticket.isOpen() && ticket.isOwn());
             case RECATEGORIZE -> reported(open.and(KnownTicket::isOwn));

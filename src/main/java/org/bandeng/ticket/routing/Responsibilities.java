@@ -110,7 +110,7 @@ record Responsibilities(
 
     Optional<Routing.Route> route(RoutingCriteria criteria) {
         Place place = place(criteria);
-        List<String> around = place == null
+        List<String> around = place == null || !routing().namesPlaces()
                 ? List.of()
                 : directory.selfAndAncestors(place).stream()
                         .flatMap(each -> directory.fullNamesOf(each).stream())
@@ -138,7 +138,8 @@ record Responsibilities(
         return levelSettings.office().isEmpty() ? fallback : levelSettings.office();
     }
 
-    @Nullable Place place(RoutingCriteria criteria) {
+    @Nullable
+    Place place(RoutingCriteria criteria) {
         return criteria.place() == null
                 ? EnquiryRoutes.assumedPlace(criteria, directory).orElse(null)
                 : directory.place(criteria.place()).orElse(null);

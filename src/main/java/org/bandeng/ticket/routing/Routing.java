@@ -183,6 +183,10 @@ public record Routing(
                 .findFirst();
     }
 
+    boolean namesPlaces() {
+        return routes.stream().anyMatch(route -> !route.places().isEmpty());
+    }
+
     /** A script that no rule names needs none once somebody is chosen for it. */
     Optional<Route> routeByTrade(RequestKind kind) {
         Level level = levels.containsKey(Level.COMPOUND) ? Level.COMPOUND : Level.COMMUNITY;

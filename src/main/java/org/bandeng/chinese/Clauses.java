@@ -22,15 +22,17 @@ public final class Clauses {
     /** The words that announce another subject. They only allow a cut; the model decides. */
     public static final WordList CONNECTIVES = new WordList(ResourceLines.of("/understanding/connectives.txt"));
 
-    /** A list and a range end no clause, and neither does the point or colon of a number: 东门、南门, 2~3点, 8:30. */
-    private static final String MARK = "[，,。！!；;…\\n]|(?<=[了啊吧呀哈哦])[、~～]|(?<!\\w)[.:：]|[.:：](?![\\w/])";
+    /** A list, a range and a number end no clause, nor does a colon inside a phrase: 东门、南门, 2~3点, 8:30, 不是：3号楼. */
+    private static final String MARK = "[，,。！!；;\\n]|(?<=[了啊吧呀哈哦])、|(?<!\\w)\\.|\\.(?!\\w)"
+            + "|(?<![是住在到成为\\w])[:：]|(?<=[0-9])[:：](?![0-9])"
+            + "|(?<!%1$s|[点半午日号楼层天])[~～]|[~～](?!%1$s|[两周星礼上中下晚明后])".formatted(ChineseNumerals.NUMBER);
 
     /** Many people type a blank for a comma, but also between the parts of an address. */
     private static final String BLANK =
             "[\\t\\r\u3000]| (?!(?<=(?:号楼|[栋幢座]) )%1$s{1,2}单元|(?<=单元 )(?:[0-9]{3}|%1$s{1,2}[楼层]))"
                     .formatted(ChineseNumerals.NUMBER);
 
-    private static final String AFTER_QUESTION = "(?<=[?？吗])(?![?？])";
+    private static final String AFTER_QUESTION = "(?<=[?？吗])(?![?？吗])";
     private static final Pattern GAP = Pattern.compile("(?![一-龥])(?:" + MARK + "|" + BLANK + ")++|" + AFTER_QUESTION);
     private static final Pattern WRITTEN_GAP = Pattern.compile("(?:" + MARK + ")++|" + AFTER_QUESTION);
 
@@ -50,6 +52,11 @@ public final class Clauses {
     /** Returns the clauses without their punctuation, but with a question's mark; the text itself if it has none. */
     public static List<String> of(String text) {
         return split(text, GAP);
+    }
+
+    /** Cuts an answer, which holds no list, so that 、 is a comma: 有、快来. */
+    public static List<String> ofAnswer(String text) {
+        return of(text.replace('、', '，'));
     }
 
     /** Cuts only at punctuation, for a description whose blanks may stand between single words: 活动中心 旁边. */

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.TextPattern;
@@ -126,7 +127,7 @@ public enum YesNo {
      * @param list names the confirmation's own words, which count beside {@code yes-words}
      */
     public static YesNo toConfirmation(String text, String list, NotificationTexts texts) {
-        List<String> clauses = Clauses.of(text);
+        List<String> clauses = Clauses.ofAnswer(text);
         Predicate<String> exact = clause -> texts.isListed("yes", clause) || texts.isListed(list, clause);
         if (clauses.stream().allMatch(exact) || endsWithOwnWord(text, list, texts)) {
             return YES;
@@ -149,7 +150,7 @@ public enum YesNo {
 
     /** Reads whether somebody is in danger. Only the listed words deny it; 不用 and 不行 do not. */
     public static YesNo toDanger(String text, NotificationTexts texts) {
-        List<String> clauses = Clauses.of(text);
+        List<String> clauses = Clauses.ofAnswer(text);
         if (clauses.stream().allMatch(clause -> texts.isListed("no-danger", clause))) {
             return NO;
         }
@@ -168,9 +169,12 @@ public enum YesNo {
                         word.length() > 1 && AnswerPatterns.normalize(text).startsWith(word));
     }
 
-    /** Returns whether a clause of the text is one of the listed denials of danger: 没有，是在烧烤. */
+    /** Returns whether a clause is one of the listed denials of danger: 没有，是在烧烤. A stammer is none: 没，没法呼吸. */
     public static boolean hasDenialOfDanger(String text, NotificationTexts texts) {
-        return Clauses.of(text).stream().anyMatch(clause -> texts.isListed("no-danger", clause));
+        List<String> clauses = Clauses.ofAnswer(text);
+        return IntStream.range(0, clauses.size())
+                .filter(at -> at + 1 == clauses.size() || !clauses.get(at + 1).startsWith(clauses.get(at)))
+                .anyMatch(at -> texts.isListed("no-danger", clauses.get(at)));
     }
 
     /** Returns whether normalized words could answer any question, because they do not say what they accept or refuse: 好的, 算了. */

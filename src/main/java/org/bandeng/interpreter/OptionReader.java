@@ -1,6 +1,7 @@
 package org.bandeng.interpreter;
 
 import java.text.Normalizer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,9 +117,12 @@ public record OptionReader(ChatQuestion question, Recency recency) {
                 .or(() -> Optional.of(new Match("", "")).filter(unclear -> isAttempt(normalize(text))));
     }
     /** Matches an answer with a comment, such as 不同意，晚上太吵 or 晚上太黑了，同意装. */
-    private Optional<Match> withComment(String written) {
-        String text = BEFORE_REASON.matcher(written).replaceAll("，");
-        List<MatchResult> pauses = Clauses.gaps(text).limit(8).toList();
+    private Optional<Match> withComment(String text) {
+        List<MatchResult> pauses = Stream.concat(
+                        Clauses.gaps(text), BEFORE_REASON.matcher(text).results())
+                .sorted(Comparator.comparingInt(MatchResult::start))
+                .limit(8)
+                .toList();
         for (int i = pauses.size() - 1; i >= 0; i--) {
             String before = text.substring(0, pauses.get(i).start());
             String after = text.substring(pauses.get(i).end());

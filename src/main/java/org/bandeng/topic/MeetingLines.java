@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.ChineseDates;
 import org.bandeng.chinese.ChineseNumerals;
-import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.StaffMember;
 import org.bandeng.nlu.privacy.PersonalData;
@@ -52,7 +51,7 @@ public final class MeetingLines {
         String name =
                 people.keySet().stream().filter(line::contains).findFirst().orElse("");
         Optional<LocalDate> day = ChineseDates.find(line, today);
-        String content = Clauses.of(line).stream()
+        String content = Stream.of(line.split("[,，。\\s]+"))
                 .filter(clause -> !ChineseDates.DAY
                         .matcher(clause.replace(name, ""))
                         .replaceAll("")

@@ -47,4 +47,16 @@ class YesNoTest {
         assertThat(YesNo.toDanger(text, TEXTS)).isEqualTo(YesNo.OTHER);
         assertThat(YesNo.hasDenialOfDanger(text, TEXTS)).isFalse();
     }
+
+    @ParameterizedTest
+    @CsvSource({"没…没法呼吸, false", "没，没气了, false", "没有…还没敢进去看, false", "没有，是在烧烤, true", "没有 没有 是烧烤, true"})
+    void aStammerDeniesNoDanger(String text, boolean denies) {
+        assertThat(YesNo.hasDenialOfDanger(text, TEXTS)).isEqualTo(denies);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"是、快来", "有、老人晕倒了", "是 3号楼2单元", "有~快来"})
+    void aYesBeforeAnyPauseConfirmsDanger(String text) {
+        assertThat(YesNo.toDanger(text, TEXTS)).isEqualTo(YesNo.YES);
+    }
 }

@@ -56,7 +56,7 @@ public record VisitTimeChange(LocalDateTime now, LocalDateTime standing) {
     /** Looks at the character before a match and at the rest of its clause: 别晚半小时, 这个点不行. */
     private static boolean isRefused(String message, Matcher found) {
         String rest = message.substring(found.end());
-        boolean ends = rest.isEmpty() || Clauses.isPunctuation(rest.charAt(0));
+        boolean ends = rest.isEmpty() || Clauses.gaps(rest).anyMatch(gap -> gap.start() == 0);
         return VisitTimeReader.isAway(message.substring(Math.max(0, found.start() - 1), found.start())
                 + (ends ? "" : VisitTimeText.clauses(rest).get(0)));
     }

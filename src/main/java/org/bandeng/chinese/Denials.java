@@ -6,11 +6,11 @@ import java.util.List;
 public final class Denials {
 
     /** The words that begin a denial. 是不是 and 在不在 ask, and 不在家 says where somebody is. */
-    public static final String WORDS = "(?<!是)不是|不叫|(?<!在)[不没]在(?!家)|并非";
+    public static final String WORDS = "(?<!是)不是|不叫|并非|(?<!(?<![现实])在)[不没]在(?![家意乎])";
 
     /** Its group is what is denied. 不是坏了吗 and 不是我说 deny nothing. */
     public static final TextPattern PATTERN =
-            TextPattern.compile("(?:" + WORDS + ")(?![^，,。！!\\s]{1,10}吗|我说)((?:(?!而是)[^，,。！!\\s是在了]){1,14}了?)");
+            TextPattern.compile("(?:" + WORDS + ")(?![^，,。！!\\s是]{1,10}吗|我说)((?:(?!而是)[^，,。！!\\s是在了]){1,14}了?)");
 
     private Denials() {}
 

@@ -18,6 +18,10 @@ class DenialsTest {
             不是报过了吗; ''; 不是报过了吗
             不是我说你们; ''; 不是我说你们
             我不在家; ''; 我不在家
+            我现在不在3号楼 在5号楼; 3号楼; 我现在 在5号楼
+            不是5号楼是3号楼能改吗; 5号楼; 是3号楼能改吗
+            车没在东门，在西门; 东门; 车，在西门
+            之前没在意5号楼的灯是坏的; ''; 之前没在意5号楼的灯是坏的
             """)
     void whatIsDeniedIsFoundAndRemoved(String text, String denied, String rest) {
         assertThat(String.join("|", Denials.in(text))).isEqualTo(denied);

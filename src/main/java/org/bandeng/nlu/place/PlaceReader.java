@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
@@ -27,6 +28,9 @@ public final class PlaceReader {
 
     /** Bounds the work for a message that is full of addresses. */
     private static final int MAX_SIDE_ADDRESSES = 3;
+
+    /** Unless the message names another place, it is about the one where somebody is missing: 保安没在东门值班. */
+    private static final TextPattern ABSENT = TextPattern.compile("(?<=\\p{IsHan})没在");
 
     /** Caches one index per version of the directory. */
     private static final LoadingCache<PlaceDirectory, PlaceNames> NAMES =
@@ -72,7 +76,7 @@ public final class PlaceReader {
             return meant;
         }
         // The correction may not concern the place, so try the whole text: 健身园那个 不对 是扭腰的圆盘.
-        String all = Corrections.withoutDenied(normalized);
+        String all = Corrections.withoutDenied(ABSENT.replaceAll(normalized, "在"));
         return all.equals(text) ? meant : readText(all, within);
     }
 

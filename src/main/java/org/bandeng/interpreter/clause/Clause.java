@@ -112,7 +112,7 @@ public record Clause(
         return parts().get(0);
     }
 
-    /** Returns where it begins in the message; -1 if it is not from there. */
+    /** Returns where it first stands in the message; -1 if it is not from there. */
     public int start() {
         return message.text().indexOf(text);
     }
@@ -219,7 +219,7 @@ public record Clause(
         return once("question", () -> QuestionForms.isQuestion(text));
     }
 
-    /** Returns whether all of it recalls or supposes: 上回他在这儿摔过, 万一掉下去砸到人. */
+    /** Returns whether all of it is over or only supposed: 上个月也漏过, 万一掉下去砸到人. */
     public boolean isPastOrSupposed() {
         return parts().stream().allMatch(part -> ClauseTimes.shipped().isPastOrSupposed(part.text, message.analyses()));
     }

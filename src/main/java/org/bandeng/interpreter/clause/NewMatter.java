@@ -48,7 +48,7 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
                         && (isPlain() || report.place().named()));
     }
 
-    /** A fault that is recalled or feared gives weight to the matter: 上个月水管也漏过. Without a fault, the reader is unreliable. */
+    /** A fault that is over or feared gives weight to the matter. Without a fault, the reader takes 过年 for the past. */
     private boolean isBackground() {
         return words.statesFault() && words.isPastOrSupposed();
     }

@@ -87,7 +87,7 @@ public final class ClauseTimes {
                 }
                 coveredUntil = -1;
                 kept.add(clause);
-            } else if (isPastOrSupposed(clause, analyses)) {
+            } else if (isSurely(clause, analyses, PAST, SUPPOSED, FEARED, REMARK)) {
                 if (i > coveredUntil) {
                     kept.add(beforeItsTime(clause, analyses));
                 }
@@ -127,10 +127,13 @@ public final class ClauseTimes {
                 .toList();
     }
 
-    /** Returns whether one clause surely recalls or supposes. */
+    /** Returns whether a clause is surely supposed, or past and over. What began in the past may still last: 上周电梯坏了. */
     public boolean isPastOrSupposed(String clause, TextAnalyses analyses) {
-        return clause.length() <= LONGEST_CLAUSE
-                && probability(clause, analyses, PAST, SUPPOSED, FEARED, REMARK) >= SURE;
+        return isSurely(clause, analyses, SUPPOSED, FEARED, REMARK);
+    }
+
+    private boolean isSurely(String clause, TextAnalyses analyses, String... labels) {
+        return clause.length() <= LONGEST_CLAUSE && probability(clause, analyses, labels) >= SURE;
     }
 
     /** Returns the index of the last clause that shares the time of the first. */

@@ -53,13 +53,23 @@ class RemarkOrMatterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"万一水管冻裂了就麻烦了, 0", "水管冻裂了, 1", "昨天水管也漏了, 1", "上个月修的水管又漏了, 1", "去年装的门禁坏了, 1"})
+    @CsvSource({
+        "万一水管冻裂了就麻烦了, 0",
+        "万一水管再漏了, 0",
+        "上个月水管也漏过, 0",
+        "水管冻裂了, 1",
+        "昨天水管也漏了, 1",
+        "上个月修的水管又漏了, 1",
+        "去年装的门禁坏了, 1",
+        "上周电梯也坏了, 1",
+        "前阵子门禁坏了, 1",
+        "过年的时候门禁坏了, 1"
+    })
     void aFearedFaultIsNoSecondMatter(String words, int reports) {
         ForcedReadings forced = forced(words, ticket("t1", "lighting", UNIT + "楼道灯坏了", "1m"));
 
         assertThat(requests(decide(forced, start(words)))).hasSize(reports);
     }
-
 
     @ParameterizedTest
     @CsvSource({

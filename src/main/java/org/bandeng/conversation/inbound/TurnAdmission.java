@@ -29,6 +29,9 @@ public class TurnAdmission {
     /** More turns finish no more messages a second. They only slow each other down, and an emergency with them. */
     static final int MAX_TURNS = 32;
 
+    /** So many turns keep a few cores busy, long before all places are taken. */
+    private static final int BUSY = 8;
+
     /** A turn that takes so long waits for a model, a transcription or a lock, and must not keep others from the processor. */
     private static final Duration STALLED = Duration.ofSeconds(2);
 
@@ -186,12 +189,14 @@ public class TurnAdmission {
 
     /** Completes when a kept message of the sender may be taken up. */
     Mono<Void> giveWay(OpenId sender) {
-        return isBusy() && !isInDanger(sender) ? Mono.delay(GIVING_WAY).then() : Mono.empty();
+        return turns.get() >= MAX_TURNS && !isInDanger(sender)
+                ? Mono.delay(GIVING_WAY).then()
+                : Mono.empty();
     }
 
-    /** Returns whether turns wait for the processor, so that work which can wait should. They do long before all places are taken. */
+    /** Returns whether turns wait for the processor, so that work which can wait should. */
     public boolean isBusy() {
-        return turns.get() >= MAX_TURNS / 4;
+        return turns.get() >= BUSY;
     }
 
     void caughtUp(InboundMessage message) {

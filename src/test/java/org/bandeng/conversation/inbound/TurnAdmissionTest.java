@@ -5,6 +5,8 @@ import static org.bandeng.conversation.inbound.OverloadIT.greeting;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.bandeng.community.OpenId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
@@ -33,6 +35,18 @@ class TurnAdmissionTest {
 
         assertThat(first).isCompletedWithValue(true);
         assertThat(second).isNotDone();
+    }
+
+    @Test
+    void backgroundWorkGivesWayBeforeKeptMessagesDo() {
+        IntStream.range(0, TurnAdmission.MAX_TURNS / 2).forEach(turn -> admission.leave());
+
+        assertThat(admission.isBusy()).isTrue();
+        assertThat(admission.giveWay(new OpenId("oKept")).toFuture()).isCompleted();
+
+        IntStream.range(1, TurnAdmission.MAX_TURNS / 2).forEach(turn -> admission.leave());
+
+        assertThat(admission.isBusy()).isFalse();
     }
 
     @Test

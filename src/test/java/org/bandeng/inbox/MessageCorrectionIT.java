@@ -225,6 +225,17 @@ class MessageCorrectionIT {
     }
 
     @Test
+    void theBotsOwnAdviceIsNotShownAsUnclear() throws Exception {
+        says("再不来我就砸了");
+
+        assertThat(page(clerk, "/inbox/residents/" + resident)
+                        .select(".understood")
+                        .eachText())
+                .isNotEmpty()
+                .noneMatch(line -> line.contains("没说清"));
+    }
+
+    @Test
     void rolesScopesAndConfidenceAreRespected() throws Exception {
         long message = says(AT_HOME);
         Document menu = page(clerk, path(message));

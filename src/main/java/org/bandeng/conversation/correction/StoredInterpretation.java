@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.conversation.Plan;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.learned.TurnSituations;
@@ -40,7 +42,10 @@ public record StoredInterpretation(
     public static StoredInterpretation of(Plan plan, Decision decision) {
         return new StoredInterpretation(
                 Stream.concat(
-                                CommandSummary.of(decision, plan.situation().scripts()).stream(),
+                                CommandSummary.of(
+                                        decision.flatMap(StoredInterpretation::ifUnderstood),
+                                        plan.situation().scripts())
+                                        .stream(),
                                 Stream.of(CommandSummary.OTHER_MATTER).filter(any -> plan.offersOtherMatter(decision)))
                         .toList(),
                 isExact(plan, decision),
@@ -48,6 +53,11 @@ public record StoredInterpretation(
                 plan.rules().get(plan.decisions().indexOf(decision)).stream()
                         .map(Rule::code)
                         .toList());
+    }
+
+    /** An apology or a word of advice beside a command is the bot's own, and would show as something that was not understood. */
+    private static Stream<Command> ifUnderstood(Command command) {
+        return command instanceof GeneralCommand.Inform ? Stream.empty() : Stream.of(command);
     }
 
     /** An exact command that has declined leaves the message to the model. */

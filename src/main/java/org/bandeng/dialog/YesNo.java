@@ -169,12 +169,20 @@ public enum YesNo {
                         word.length() > 1 && AnswerPatterns.normalize(text).startsWith(word));
     }
 
-    /** Returns whether a clause is one of the listed denials of danger: 没有，是在烧烤. A stammer is none: 没，没法呼吸. */
+    /**
+     * Returns whether a clause is one of the listed denials of danger: 没有，是在烧烤. A stammer is none, and neither is a denial that
+     * another clause takes back: 没，没法呼吸; 不是，有人在楼上.
+     */
     public static boolean hasDenialOfDanger(String text, NotificationTexts texts) {
         List<String> clauses = Clauses.ofAnswer(text);
-        return IntStream.range(0, clauses.size())
-                .filter(at -> at + 1 == clauses.size() || !clauses.get(at + 1).startsWith(clauses.get(at)))
-                .anyMatch(at -> texts.isListed("no-danger", clauses.get(at)));
+        boolean contradicted = clauses.stream()
+                .anyMatch(clause ->
+                        texts.isListed("danger", clause) || ofPresence(AnswerPatterns.normalize(clause)) == YES);
+        return !contradicted
+                && IntStream.range(0, clauses.size())
+                        .filter(at ->
+                                at + 1 == clauses.size() || !clauses.get(at + 1).startsWith(clauses.get(at)))
+                        .anyMatch(at -> texts.isListed("no-danger", clauses.get(at)));
     }
 
     /** Returns whether normalized words could answer any question, because they do not say what they accept or refuse: 好的, 算了. */

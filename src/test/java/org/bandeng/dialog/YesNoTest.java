@@ -49,8 +49,16 @@ class YesNoTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"没…没法呼吸, false", "没，没气了, false", "没有…还没敢进去看, false", "没有，是在烧烤, true", "没有 没有 是烧烤, true"})
-    void aStammerDeniesNoDanger(String text, boolean denies) {
+    @CsvSource({
+        "没…没法呼吸, false",
+        "没，没气了, false",
+        "不是 有人 在楼上, false",
+        "没有，人不行了, false",
+        "没有…还没敢进去看, false",
+        "没有，是在烧烤, true",
+        "没有 没有 是烧烤, true"
+    })
+    void aStammerOrAContradictionDeniesNoDanger(String text, boolean denies) {
         assertThat(YesNo.hasDenialOfDanger(text, TEXTS)).isEqualTo(denies);
     }
 

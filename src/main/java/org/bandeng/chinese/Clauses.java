@@ -54,8 +54,8 @@ public final class Clauses {
         return split(text, GAP);
     }
 
-    /** Cuts an answer, which holds no list, so that 、 is a comma: 有、快来. */
-    public static List<String> ofAnswer(String text) {
+    /** Also cuts a list into its items, for an answer or several problems: 有、快来; 电梯异响、路灯不亮. */
+    public static List<String> itemized(String text) {
         return of(text.replace('、', '，'));
     }
 

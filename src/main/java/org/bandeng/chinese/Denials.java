@@ -10,7 +10,7 @@ public final class Denials {
 
     /** Its group is what is denied. 不是坏了吗 and 不是我说 deny nothing. */
     public static final TextPattern PATTERN =
-            TextPattern.compile("(?:" + WORDS + ")(?![^，,。！!\\s是]{1,10}吗|我说)((?:(?!而是)[^，,。！!\\s是在了]){1,14}了?)");
+            TextPattern.compile("(?:" + WORDS + ")(?![^，,。！!\\s是]{1,10}吗|我说(?!的))((?:(?!而是)[^，,。！!\\s是在了]){1,14}了?)");
 
     private Denials() {}
 

@@ -127,7 +127,7 @@ public enum YesNo {
      * @param list names the confirmation's own words, which count beside {@code yes-words}
      */
     public static YesNo toConfirmation(String text, String list, NotificationTexts texts) {
-        List<String> clauses = Clauses.ofAnswer(text);
+        List<String> clauses = Clauses.itemized(text);
         Predicate<String> exact = clause -> texts.isListed("yes", clause) || texts.isListed(list, clause);
         if (clauses.stream().allMatch(exact) || endsWithOwnWord(text, list, texts)) {
             return YES;
@@ -150,7 +150,7 @@ public enum YesNo {
 
     /** Reads whether somebody is in danger. Only the listed words deny it; 不用 and 不行 do not. */
     public static YesNo toDanger(String text, NotificationTexts texts) {
-        List<String> clauses = Clauses.ofAnswer(text);
+        List<String> clauses = Clauses.itemized(text);
         if (clauses.stream().allMatch(clause -> texts.isListed("no-danger", clause))) {
             return NO;
         }
@@ -174,7 +174,7 @@ public enum YesNo {
      * another clause takes back: 没，没法呼吸; 不是，有人在楼上.
      */
     public static boolean hasDenialOfDanger(String text, NotificationTexts texts) {
-        List<String> clauses = Clauses.ofAnswer(text);
+        List<String> clauses = Clauses.itemized(text);
         boolean contradicted = clauses.stream()
                 .anyMatch(clause ->
                         texts.isListed("danger", clause) || ofPresence(AnswerPatterns.normalize(clause)) == YES);

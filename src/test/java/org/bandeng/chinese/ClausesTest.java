@@ -39,6 +39,11 @@ class ClausesTest {
     }
 
     @Test
+    void problemsMayStandInAList() {
+        assertThat(Clauses.itemized("电梯异响、路灯不亮，快来")).containsExactly("电梯异响", "路灯不亮", "快来");
+    }
+
+    @Test
     void aLongRunOfMarksIsOneGap() {
         assertThat(Clauses.of("灯坏了" + "！ ".repeat(20_000) + "快来")).containsExactly("灯坏了", "快来");
     }

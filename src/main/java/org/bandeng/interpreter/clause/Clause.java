@@ -105,7 +105,8 @@ public record Clause(
     }
 
     public List<Clause> parts() {
-        return once("parts", () -> Clauses.of(text).stream().map(this::read).toList());
+        return once(
+                "parts", () -> Clauses.itemized(text).stream().map(this::read).toList());
     }
 
     public Clause first() {

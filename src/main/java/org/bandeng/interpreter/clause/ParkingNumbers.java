@@ -25,7 +25,7 @@ public record ParkingNumbers(ParkingDetails details, boolean further, boolean ba
      */
     public static ParkingNumbers of(Clause said, KnownTicket ticket, boolean moves) {
         String right = CorrectionParser.withoutNegatedPart(said.text());
-        String kept = Clauses.of(right).stream()
+        String kept = Clauses.itemized(right).stream()
                 .filter(PlaceChangeReader.MAKESHIFT.asPredicate())
                 .reduce(right, (text, clause) -> text.replace(clause, ""));
         ParkingDetails found = ParkingReader.read(kept, ticket.words());

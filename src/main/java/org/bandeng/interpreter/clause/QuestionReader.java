@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.community.settings.Fact;
 import org.bandeng.interpreter.AskedQuestion;
 import org.bandeng.interpreter.AskedQuestion.Topic;
@@ -48,7 +49,7 @@ public record QuestionReader(Situation situation, Clause said) {
 
     /** Returns the message's questions in order. */
     public List<AskedQuestion> read() {
-        List<AskedQuestion> questions = said.parts().stream()
+        List<AskedQuestion> questions = clauses(said)
                 .filter(clause -> clause.text().length() > 1
                         && (clause.isQuestion() || officeTopic(clause).isPresent()))
                 .limit(MAX_QUESTIONS)
@@ -59,7 +60,7 @@ public record QuestionReader(Situation situation, Clause said) {
         }
         // Who asks and what they ask often stand in two clauses: 我是租房的 可以报修不.
         return questions.size() <= 1 && said.has(QuestionForms.WHO_MAY_REPORT) && said.isQuestion()
-                ? said.parts().stream()
+                ? clauses(said)
                         .filter(Clause::isQuestion)
                         .limit(1)
                         .map(clause -> new AskedQuestion(clause.text(), Topic.WHO_MAY_REPORT))
@@ -69,10 +70,15 @@ public record QuestionReader(Situation situation, Clause said) {
 
     /** Returns the clauses that are none of the questions. */
     public static List<Clause> besides(List<AskedQuestion> questions, Clause words) {
-        return words.parts().stream()
+        return clauses(words)
                 .filter(clause -> questions.stream()
                         .noneMatch(question -> question.words().contains(clause.text())))
                 .toList();
+    }
+
+    /** A list does not end a question. */
+    private static Stream<Clause> clauses(Clause words) {
+        return Clauses.of(words.text()).stream().map(words::read);
     }
 
     /** Returns whether words ask something in any form: 我想办居住证. */

@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.clause;
 
+import java.util.List;
 import java.util.Optional;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.RatingParser;
@@ -30,11 +31,12 @@ public record Verdict(Clause said) {
      * A question mark alone makes it a reproach: 贴个胶带就叫修？
      */
     public boolean saysNotFixed() {
-        return said.parts().stream().anyMatch(part -> part.isListed("not-fixed"))
+        List<Clause> parts = said.parts().stream()
+                .map(part -> part.without("？").without("?"))
+                .toList();
+        return parts.stream().anyMatch(part -> part.isListed("not-fixed"))
                 || (!mayNotKnow(said)
-                        && said.parts().stream()
-                                .map(part -> part.without("？").without("?"))
-                                .anyMatch(part -> !part.has(QuestionForms.MARKS) && part.mayBeReport()));
+                        && parts.stream().anyMatch(part -> !part.has(QuestionForms.MARKS) && part.mayBeReport()));
     }
 
     /** 嗯 还没看呢 begins like a yes, but says that the resident does not know. */

@@ -17,7 +17,7 @@ final class Agreement {
     private Agreement() {}
 
     static boolean isIn(String words) {
-        List<String> clauses = Clauses.ofAnswer(words);
+        List<String> clauses = Clauses.itemized(words);
         return !RESERVATION.matcher(words.replace("没问题", "")).find()
                 && (clauses.stream().anyMatch(GOING.asMatchPredicate()) || (clauses.size() == 1 && YesNo.isYes(words)));
     }

@@ -17,6 +17,9 @@ final class PlaceText {
     private static final TextPattern BEFORE_UNIT = TextPattern.compile(NUMBER + "|[而儿耳伞散]");
     private static final TextPattern PLATE = TextPattern.compile(PersonalData.PLATE.pattern());
 
+    /** After a word, a point ends a clause and begins no decimal: 灯坏了.5号楼. */
+    private static final TextPattern FULL_STOP = TextPattern.compile("(?<=\\p{IsHan})\\.(?=[0-9])");
+
     /** Each correction needs one of these characters. Most short replies have none. */
     private static final TextPattern NUMBERED = TextPattern.compile(NUMBER + "|[而儿耳伞散栋幢\\s]");
 
@@ -89,7 +92,7 @@ final class PlaceText {
         if (!NUMBERED.occursIn(simplify(text))) {
             return ChineseNumbers.toDigits(simplify(text));
         }
-        text = PLATE.replaceAll(text, " ");
+        text = FULL_STOP.replaceAll(PLATE.replaceAll(text, " "), ",");
         text = SPACES.replaceAll(simplify(text), "");
         text = DATE.replaceAll(text, "");
         text = APPROXIMATE_FLOOR.replaceAll(text, "几");

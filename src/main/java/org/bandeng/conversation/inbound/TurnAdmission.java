@@ -27,10 +27,10 @@ import reactor.core.scheduler.Schedulers;
 public class TurnAdmission {
 
     /** More turns finish no more messages a second. They only slow each other down, and an emergency with them. */
-    static final int MAX_TURNS = 32;
+    static final int MAX_TURNS = 8 * Math.max(2, Runtime.getRuntime().availableProcessors());
 
-    /** So many turns keep a few cores busy, long before all places are taken. */
-    private static final int BUSY = 8;
+    /** So many turns keep the cores busy. */
+    private static final int BUSY = MAX_TURNS / 2;
 
     /** A turn that takes so long waits for a model, a transcription or a lock, and must not keep others from the processor. */
     private static final Duration STALLED = Duration.ofSeconds(2);
@@ -45,7 +45,7 @@ public class TurnAdmission {
     private static final Duration SHORT_WAIT = Duration.ofMillis(100);
 
     /** Kept messages give way to those that can still get their reply in the call, but are never held up for good. */
-    private static final Duration GIVING_WAY = Duration.ofSeconds(1);
+    private static final int SECONDS_OF_GIVING_WAY = 5;
 
     /** Guards itself and {@link #turns}. */
     private final Set<Waiter> waiting = new LinkedHashSet<>();
@@ -189,9 +189,15 @@ public class TurnAdmission {
 
     /** Completes when a kept message of the sender may be taken up. */
     Mono<Void> giveWay(OpenId sender) {
-        return turns.get() >= MAX_TURNS && !isInDanger(sender)
-                ? Mono.delay(GIVING_WAY).then()
+        return mustWait(sender)
+                ? Mono.delay(Duration.ofSeconds(1))
+                        .repeat(SECONDS_OF_GIVING_WAY - 1, () -> mustWait(sender))
+                        .then()
                 : Mono.empty();
+    }
+
+    private boolean mustWait(OpenId sender) {
+        return turns.get() >= MAX_TURNS && !isInDanger(sender);
     }
 
     /** Returns whether turns wait for the processor, so that work which can wait should. */

@@ -50,6 +50,19 @@ class TurnAdmissionTest {
     }
 
     @Test
+    void aKeptMessageWaitsForAFreePlaceUnlessItsSenderIsInDanger() {
+        admission.noteEmergency(new OpenId("oFire"));
+        CompletableFuture<Void> lamp = admission.giveWay(new OpenId("oLamp")).toFuture();
+
+        assertThat(lamp).isNotDone();
+        assertThat(admission.giveWay(new OpenId("oFire")).toFuture()).isCompleted();
+
+        admission.leave();
+
+        assertThat(lamp).succeedsWithin(LONG);
+    }
+
+    @Test
     void anEmergencyOvertakesAndSoDoesItsAddress() {
         CompletableFuture<Boolean> lamp = enter("oLamp", LONG, false);
 

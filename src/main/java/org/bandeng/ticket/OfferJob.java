@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Offers the tickets that lie with an office to those who have come on duty. */
 @Component
@@ -46,6 +47,9 @@ public class OfferJob {
 
     private Mono<Void> offerAll(AssignmentPolicy policy) {
         return tickets.unassigned()
+                // After a storm at night these are thousands, which would hold up the database's event loop for
+                // seconds.
+                .publishOn(Schedulers.boundedElastic())
                 .filter(ticket -> policy.offer(ticket, PastOffers.NONE).isPresent())
                 .map(Ticket::number)
                 .collectList()

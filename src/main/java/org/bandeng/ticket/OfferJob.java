@@ -7,6 +7,7 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.RoleAssignments;
+import org.bandeng.conversation.inbound.TurnAdmission;
 import org.bandeng.data.DueJob;
 import org.bandeng.ticket.routing.AssignmentPolicy;
 import org.bandeng.ticket.routing.PastOffers;
@@ -27,6 +28,7 @@ public class OfferJob {
     private final Reassignments reassignments;
     private final ResidentRepository residents;
     private final ChangeFeed live;
+    private final TurnAdmission turns;
     private final TransactionalOperator transaction;
 
     private volatile @Nullable Round last;
@@ -39,7 +41,7 @@ public class OfferJob {
         return Mono.defer(reassignments::loadAssignmentPolicy).flatMap(policy -> {
             Round round = new Round(policy.now().truncatedTo(ChronoUnit.MINUTES), policy.roles());
             // Counted from the full minute, the time to accept ends when the resident was told that it would.
-            return round.equals(last) || round.roles.titles().isEmpty()
+            return round.equals(last) || turns.isFull() || round.roles.titles().isEmpty()
                     ? Mono.empty()
                     : offerAll(policy.at(round.minute)).then(Mono.fromRunnable(() -> last = round));
         });

@@ -197,12 +197,17 @@ public class TurnAdmission {
     }
 
     private boolean mustWait(OpenId sender) {
-        return turns.get() >= MAX_TURNS && !isInDanger(sender);
+        return isFull() && !isInDanger(sender);
     }
 
     /** Returns whether turns wait for the processor, so that work which can wait should. */
     public boolean isBusy() {
         return turns.get() >= BUSY;
+    }
+
+    /** Returns whether all places are taken, so that work which can wait does not even begin. */
+    public boolean isFull() {
+        return turns.get() >= MAX_TURNS;
     }
 
     void caughtUp(InboundMessage message) {

@@ -76,7 +76,7 @@ class DuplicateFinder implements TicketListener {
 
     @DueJob
     Mono<Void> find() {
-        return clusterBatch()
+        return Mono.defer(() -> turns.isFull() ? Mono.just(0L) : clusterBatch())
                 .repeat()
                 .takeUntil(found -> found < BATCH_SIZE || turns.isBusy())
                 .then();

@@ -51,7 +51,8 @@ public class CallSpool {
         return onDisk(() -> {
                     if (!Files.exists(fileOf(key))) {
                         // A temporary file is readable only by its owner, and a half-written one is never listed.
-                        Path part = Files.createTempFile(Files.createDirectories(folder), "call", ".part");
+                        Path part = Files.createTempFile(
+                                Files.isDirectory(folder) ? folder : Files.createDirectories(folder), "call", ".part");
                         Files.write(
                                 part,
                                 json.writeValueAsBytes(new SpooledCall(key, body, call, receivedAt)),

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
@@ -27,7 +28,7 @@ import reactor.core.scheduler.Schedulers;
 public class TurnAdmission {
 
     /** More turns finish no more messages a second. They only slow each other down, and an emergency with them. */
-    static final int MAX_TURNS = 8 * Math.max(2, Runtime.getRuntime().availableProcessors());
+    static final int MAX_TURNS = 12 * Math.max(2, Runtime.getRuntime().availableProcessors());
 
     /** So many turns keep the cores busy. */
     private static final int BUSY = MAX_TURNS / 2;
@@ -44,13 +45,15 @@ public class TurnAdmission {
     /** Looking for danger takes processor time, which a short wait is not worth. */
     private static final Duration SHORT_WAIT = Duration.ofMillis(100);
 
-    /** Kept messages give way to those that can still get their reply in the call, but are never held up for good. */
-    private static final int SECONDS_OF_GIVING_WAY = 5;
+    /** Kept messages give way to those that can still get their reply in the call. One passes so often, so that they never stand still. */
+    private static final Duration GIVING_WAY = Duration.ofSeconds(2);
 
     /** Guards itself and {@link #turns}. */
     private final Set<Waiter> waiting = new LinkedHashSet<>();
 
     private final AtomicInteger turns = new AtomicInteger();
+
+    private final AtomicLong lastPassed = new AtomicLong(System.nanoTime());
 
     /** The place of an emergency often comes in a second message, which says nothing of danger. */
     private final Cache<OpenId, Boolean> inDanger = Caffeine.newBuilder()
@@ -145,13 +148,14 @@ public class TurnAdmission {
 
     /** A sender's messages stay in order: the earlier ones overtake with one, and the later ones are kept with it. */
     private void settle(Waiter waiter, boolean admitted) {
+        String sender = waiter.message.openId().value();
         List<Waiter> ofSender;
         synchronized (waiting) {
             if (!waiting.contains(waiter)) {
                 return;
             }
             ofSender = waiting.stream()
-                    .filter(each -> each.message.openId().equals(waiter.message.openId()))
+                    .filter(each -> sender.equals(each.message.openId().value()))
                     .toList();
             ofSender.forEach(waiting::remove);
             if (admitted) {
@@ -190,10 +194,16 @@ public class TurnAdmission {
     /** Completes when a kept message of the sender may be taken up. */
     Mono<Void> giveWay(OpenId sender) {
         return mustWait(sender)
-                ? Mono.delay(Duration.ofSeconds(1))
-                        .repeat(SECONDS_OF_GIVING_WAY - 1, () -> mustWait(sender))
+                ? Mono.delay(GIVING_WAY)
+                        .repeat(() -> mustWait(sender) && !passes())
                         .then()
                 : Mono.empty();
+    }
+
+    private boolean passes() {
+        long last = lastPassed.get();
+        long now = System.nanoTime();
+        return now - last >= GIVING_WAY.toNanos() && lastPassed.compareAndSet(last, now);
     }
 
     private boolean mustWait(OpenId sender) {

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Collects the requests that arrive while a statement runs and executes them together in the next one.
@@ -27,7 +28,7 @@ public final class Batcher<I, K, R> {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** Under load, the pause lets the next batch grow. A statement costs much more than one more row. */
-    private static final Duration PAUSE = Duration.ofMillis(3);
+    private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final Function<I, K> key;
     private final Function<List<I>, Mono<Map<K, R>>> statement;
@@ -77,9 +78,9 @@ public final class Batcher<I, K, R> {
         }
     }
 
-    /** A lone request shows that there is no load, so nobody waits after it. */
+    /** A lone request shows that there is no load, so nobody waits after it. The default timer would wait in one queue with the turns. */
     private void runNextAfter(int batchSize) {
-        Mono<Long> pause = batchSize > 1 ? Mono.delay(PAUSE) : Mono.empty();
+        Mono<Long> pause = batchSize > 1 ? Mono.delay(PAUSE, Schedulers.single()) : Mono.empty();
         pause.doFinally(end -> {
                     busy.set(false);
                     run();

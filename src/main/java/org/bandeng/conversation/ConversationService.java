@@ -75,7 +75,7 @@ public class ConversationService {
         private Mono<Processed> repeat(MessageContext context) {
             StoredConversation state = after == null ? context.before() : after;
             return turns.replyTo(taken.message().key())
-                    .map(reply -> new Processed(context.sender(), state, reply, true, false));
+                    .map(reply -> new Processed(context.sender(), state, reply, true, false, context.reader()));
         }
 
         /** Nothing is written before the plan, which may wait for a language model. */
@@ -112,7 +112,8 @@ public class ConversationService {
                             result.after(),
                             reply,
                             false,
-                            conversation.turn().waited()));
+                            conversation.turn().waited(),
+                            context.reader()));
         }
     }
 

@@ -23,6 +23,7 @@ import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Variables;
+import org.bandeng.interpreter.MessageReader;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.AdviceTopics;
 import org.bandeng.nlu.danger.EmergencyDetector;
@@ -71,10 +72,11 @@ public class OutageAlarm {
         return !kindOf(message).isEmpty();
     }
 
-    /** Remembers a message about a registered emergency, so that its card holds if the stores fail later. */
-    public void note(InboundMessage message) {
+    /** Remembers a message about a registered emergency, so that its card holds if the stores fail later. It reuses its turn's analyses. */
+    public void note(InboundMessage message, MessageReader reader) {
+        String words = reader.mask(wordsOf(message));
         inDanger.asMap().compute(message.openId(), (sender, before) -> Objects.requireNonNullElse(before, Triage.NONE)
-                .after(wordsOf(message), new TextAnalyses()));
+                .after(words, reader.understanding().analyses()));
     }
 
     /** Forgets the card of an emergency that is over. */

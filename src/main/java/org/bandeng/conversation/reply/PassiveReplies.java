@@ -27,7 +27,7 @@ public class PassiveReplies {
         boolean emergency = done.after().isInEmergency(clock.instant());
         if (emergency) {
             admission.noteEmergency(message.openId());
-            outageAlarm.note(message);
+            outageAlarm.note(message, done.reader());
         } else if (done.after().emergency() != null) {
             outageAlarm.forget(message.openId());
         }

@@ -21,7 +21,7 @@ import reactor.core.scheduler.Schedulers;
 
 /**
  * Lets few turns run at once, so that each is quick. Other messages wait in the order of their arrival for as long as their reply can
- * still be in time. Emergencies overtake them.
+ * still be in time, and only briefly in a lasting overload. Emergencies overtake them.
  */
 @Component
 @Slf4j
@@ -48,8 +48,14 @@ public class TurnAdmission {
     /** Kept messages give way to those that can still get their reply in the call. One passes so often, so that they never stand still. */
     private static final Duration GIVING_WAY = Duration.ofSeconds(2);
 
-    /** Guards itself and {@link #turns}. */
+    /** In a lasting overload, a long queue serves no more people. It only makes every reply late and fills the heap. */
+    private static final int OVERLOAD_PATIENCE_DIVISOR = 4;
+
+    /** Guards itself, {@link #overloaded} and {@link #turns}. */
     private final Set<Waiter> waiting = new LinkedHashSet<>();
+
+    /** Whether a message has waited in vain since the queue was last empty. */
+    private boolean overloaded;
 
     private final AtomicInteger turns = new AtomicInteger();
 
@@ -93,6 +99,7 @@ public class TurnAdmission {
         return Mono.defer(() -> {
             Waiter waiter = new Waiter(message, Sinks.one());
             boolean isPostponed = postponed.getIfPresent(message.openId()) != null;
+            Duration limit = longestWait(patience);
             synchronized (waiting) {
                 if ((turns.get() < MAX_TURNS && !isPostponed) || isInDanger(message.openId())) {
                     turns.incrementAndGet();
@@ -108,11 +115,19 @@ public class TurnAdmission {
                     .subscribeOn(Schedulers.boundedElastic())
                     .doOnError(problem -> log.error("A waiting message could not be checked for danger", problem))
                     .onErrorReturn(false);
-            return await(waiter, patience, urgent)
+            return await(waiter, limit, urgent)
                     .flatMap(admitted -> admitted
                             ? Mono.just(true)
                             : urgent.doOnNext(overtakes -> afterRefusal(message, overtakes)));
         });
+    }
+
+    /** Returns how long a message that arrives now may wait. */
+    Duration longestWait(Duration patience) {
+        synchronized (waiting) {
+            overloaded &= !waiting.isEmpty();
+            return overloaded ? patience.dividedBy(OVERLOAD_PATIENCE_DIVISOR) : patience;
+        }
     }
 
     /** The default timer waits in one queue with the turns, and so is late just when it is needed. */
@@ -161,6 +176,7 @@ public class TurnAdmission {
             if (admitted) {
                 turns.addAndGet(ofSender.size());
             } else {
+                overloaded = true;
                 postponed.put(waiter.message.openId(), waiter.message.key());
             }
         }

@@ -121,6 +121,20 @@ class TurnAdmissionTest {
     }
 
     @Test
+    void theWaitIsBriefFromAWaitInVainUntilTheQueueIsEmpty() {
+        CompletableFuture<Boolean> early = enter("oEarly", LONG, false);
+        assertThat(admission.longestWait(LONG)).isEqualTo(LONG);
+
+        assertThat(enter("oInVain", Duration.ZERO, false).join()).isFalse();
+        assertThat(admission.longestWait(LONG)).isEqualTo(LONG.dividedBy(4));
+
+        admission.leave();
+        assertThat(early).isCompletedWithValue(true);
+        enter("oNeighbour", LONG, false);
+        assertThat(admission.longestWait(LONG)).isEqualTo(LONG);
+    }
+
+    @Test
     void aTurnGivesUpItsPlaceOnceWhenItEndsOrStalls() {
         CompletableFuture<Boolean> first = enter("oFirst", LONG, false);
         CompletableFuture<Boolean> second = enter("oSecond", LONG, false);

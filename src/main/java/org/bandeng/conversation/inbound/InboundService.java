@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.community.OpenId;
 import org.bandeng.conversation.ConversationService;
 import org.bandeng.conversation.MessageMetrics;
 import org.bandeng.conversation.UnhandledMessages;
@@ -41,7 +42,7 @@ public class InboundService {
     public Mono<Reply> receive(InboundMessage message, Duration replyTimeout, DeferredProcessing later) {
         // The other half of the time is for the turn.
         return admission
-                .enter(message, replyTimeout.dividedBy(2), () -> isEmergency(message))
+                .enter(message, replyTimeout.dividedBy(2), () -> outageAlarm.isEmergency(message))
                 .timed()
                 .flatMap(admitted -> {
                     Duration waited = admitted.elapsedSinceSubscription();
@@ -80,12 +81,7 @@ public class InboundService {
 
     /** Processes a message that was kept, and pushes the reply. Fails if the message must be kept longer. */
     public Mono<Void> resume(InboundMessage message) {
-        if (isEmergency(message)) {
-            admission.noteEmergency(message.openId());
-        }
-        return admission
-                .giveWay(message.openId())
-                .then(Mono.defer(() -> process(message)))
+        return Mono.defer(() -> process(message))
                 .flatMap(reply -> push(reply, message))
                 .doOnSuccess(done -> admission.caughtUp(message));
     }
@@ -99,9 +95,17 @@ public class InboundService {
                 .map(Timed::get);
     }
 
-    /** Returns whether a kept message must not wait for others. */
-    public boolean isEmergency(InboundMessage message) {
-        return outageAlarm.isEmergency(message);
+    /** Returns whether a kept message must not wait for others, because it or another of its sender tells of a danger. */
+    public boolean overtakes(InboundMessage message) {
+        if (outageAlarm.isEmergency(message)) {
+            admission.noteEmergency(message.openId());
+        }
+        return admission.isInDanger(message.openId());
+    }
+
+    /** Completes when the kept messages of a sender may be taken up. */
+    public Mono<Void> giveWay(OpenId sender) {
+        return admission.giveWay(sender);
     }
 
     /** Hands a kept message to staff, because the bot fails on it although the stores work. */

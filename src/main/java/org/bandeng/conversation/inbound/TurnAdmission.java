@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
@@ -45,8 +44,12 @@ public class TurnAdmission {
     /** Looking for danger takes processor time, which a short wait is not worth. */
     private static final Duration SHORT_WAIT = Duration.ofMillis(100);
 
-    /** Kept messages give way to those that can still get their reply in the call. One passes so often, so that they never stand still. */
+    /** Kept messages give way to those that can still get their reply in the call, but only so long, so that they never stand still. */
     private static final Duration GIVING_WAY = Duration.ofSeconds(2);
+
+    /** Runs only the short tasks of a possible emergency. In the shared pool they could queue behind a disk write or an export. */
+    private static final Scheduler FOR_DANGER = Schedulers.newBoundedElastic(
+            Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, "danger", 60, true);
 
     /** In a lasting overload, a long queue serves no more people. It only makes every reply late and fills the heap. */
     private static final int OVERLOAD_PATIENCE_DIVISOR = 4;
@@ -59,8 +62,6 @@ public class TurnAdmission {
 
     private final AtomicInteger turns = new AtomicInteger();
 
-    private final AtomicLong lastPassed = new AtomicLong(System.nanoTime());
-
     /** The place of an emergency often comes in a second message, which says nothing of danger. */
     private final Cache<OpenId, Boolean> inDanger = Caffeine.newBuilder()
             .maximumSize(MAX_SENDERS)
@@ -70,7 +71,7 @@ public class TurnAdmission {
     /** The key of each sender's latest postponed message. Their next one must not overtake it. */
     private final Cache<OpenId, String> postponed = Caffeine.newBuilder()
             .maximumSize(MAX_SENDERS)
-            .expireAfterWrite(Duration.ofMinutes(10))
+            .expireAfterWrite(Duration.ofHours(12))
             .build();
 
     private record Waiter(InboundMessage message, Sinks.One<Boolean> admitted) {}
@@ -82,10 +83,10 @@ public class TurnAdmission {
 
     /** Returns where the sender's turns compute. Those of an emergency do not queue behind other turns. */
     public Scheduler schedulerFor(OpenId sender) {
-        return isInDanger(sender) ? Schedulers.boundedElastic() : Schedulers.parallel();
+        return isInDanger(sender) ? FOR_DANGER : Schedulers.parallel();
     }
 
-    private boolean isInDanger(OpenId sender) {
+    boolean isInDanger(OpenId sender) {
         return inDanger.getIfPresent(sender) != null;
     }
 
@@ -112,7 +113,7 @@ public class TurnAdmission {
                 }
             }
             Mono<Boolean> urgent = Mono.fromSupplier(() -> overtakes(message, isEmergency))
-                    .subscribeOn(Schedulers.boundedElastic())
+                    .subscribeOn(FOR_DANGER)
                     .doOnError(problem -> log.error("A waiting message could not be checked for danger", problem))
                     .onErrorReturn(false);
             return await(waiter, limit, urgent)
@@ -207,23 +208,9 @@ public class TurnAdmission {
         next.admitted.tryEmitValue(true);
     }
 
-    /** Completes when a kept message of the sender may be taken up. */
+    /** Completes when the kept messages of a sender may be taken up. */
     Mono<Void> giveWay(OpenId sender) {
-        return mustWait(sender)
-                ? Mono.delay(GIVING_WAY)
-                        .repeat(() -> mustWait(sender) && !passes())
-                        .then()
-                : Mono.empty();
-    }
-
-    private boolean passes() {
-        long last = lastPassed.get();
-        long now = System.nanoTime();
-        return now - last >= GIVING_WAY.toNanos() && lastPassed.compareAndSet(last, now);
-    }
-
-    private boolean mustWait(OpenId sender) {
-        return isFull() && !isInDanger(sender);
+        return isFull() && !isInDanger(sender) ? Mono.delay(GIVING_WAY).then() : Mono.empty();
     }
 
     /** Returns whether turns wait for the processor, so that work which can wait should. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Parses verified webhook bodies and passes them to the conversation or the account events. */
 @Component
@@ -35,6 +37,9 @@ class WebhookMessageHandler {
 
     /** Half of the connection pool, so that new messages still get through. */
     private static final int SENDERS_AT_ONCE = 8;
+
+    /** The spool is listed again so often, because a call that was kept meanwhile may be urgent. */
+    private static final Duration ROUND = Duration.ofSeconds(10);
 
     /** The failed attempts by message key. */
     private final Map<String, Integer> failures = new ConcurrentHashMap<>();
@@ -126,38 +131,57 @@ class WebhookMessageHandler {
     /** Processes calls that a crashed instance acknowledged with "success" but did not finish. Their replies are pushed. */
     @Scheduled(fixedDelay = 15_000, initialDelay = 5_000)
     Mono<Void> recoverAbandoned() {
-        return recover(Flux.defer(deferredMessages::claimAbandoned));
+        return bySender(Flux.defer(deferredMessages::claimAbandoned))
+                .flatMap(senders -> recover(givingWay(senders)))
+                .then();
     }
 
-    /** Processes the calls that waited on disk for the database. */
+    /** Processes the calls that waited on disk for the database, or for the load to ease. */
     @DueJob
     Mono<Void> recoverSpooled() {
-        return recover(Flux.defer(deferredMessages::spooled));
+        return bySender(Flux.defer(deferredMessages::spooled))
+                .flatMap(senders -> recover(givingWay(senders).take(ROUND)).map(taken -> taken < senders.size()))
+                .repeat()
+                .takeWhile(more -> more)
+                .then();
     }
 
-    /** Keeps each sender's order, so a message that fails holds up its sender's later ones. Senders in danger go first. */
-    private Mono<Void> recover(Flux<DeferredMessages.DeferredCall> calls) {
-        return calls.concatMap(this::parseKept)
+    /** Senders in danger come first. Reading thousands of calls takes seconds, so it leaves the database's event loop. */
+    private Mono<List<List<Kept>>> bySender(Flux<DeferredMessages.DeferredCall> calls) {
+        return calls.publishOn(Schedulers.boundedElastic())
+                .concatMap(this::parseKept)
                 .collect(Collectors.groupingBy(kept -> kept.message.openId(), LinkedHashMap::new, Collectors.toList()))
                 .flatMapIterable(Map::values)
-                .sort(Comparator.comparing(ofSender -> ofSender.stream().noneMatch(Kept::emergency)))
-                .flatMap(
+                .collectSortedList(
+                        Comparator.comparing(ofSender -> ofSender.stream().noneMatch(Kept::urgent)));
+    }
+
+    private Flux<List<Kept>> givingWay(List<List<Kept>> senders) {
+        return Flux.fromIterable(senders)
+                .concatMap(ofSender ->
+                        inbound.giveWay(ofSender.get(0).message.openId()).thenReturn(ofSender));
+    }
+
+    /** Keeps each sender's order, so a message that fails holds up its sender's later ones. Returns the number of senders. */
+    private Mono<Long> recover(Flux<List<Kept>> senders) {
+        return senders.flatMap(
                         ofSender -> Flux.fromIterable(ofSender)
                                 .concatMap(this::reprocess)
                                 .onErrorResume(problem -> {
                                     log.warn("A kept message failed again and stays kept", problem);
                                     return Mono.empty();
-                                }),
+                                })
+                                .then(Mono.just(ofSender)),
                         SENDERS_AT_ONCE)
-                .then();
+                .count();
     }
 
-    private record Kept(String key, InboundMessage message, boolean emergency) {}
+    private record Kept(String key, InboundMessage message, boolean urgent) {}
 
     private Mono<Kept> parseKept(DeferredMessages.DeferredCall call) {
         return Mono.fromCallable(() -> parser.parse(call.body(), call.call()))
                 .flatMap(parsed -> Mono.justOrEmpty(InboundMessageMapper.toInboundMessage(parsed)))
-                .map(message -> new Kept(call.key(), message, inbound.isEmergency(message)))
+                .map(message -> new Kept(call.key(), message, inbound.overtakes(message)))
                 .onErrorResume(MessageXml.UnreadableException.class, unreadable -> unhandled
                         .storeUnreadable(call.body())
                         .then(deferredMessages.delete(call.key()))

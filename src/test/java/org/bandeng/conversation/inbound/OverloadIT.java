@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.stream.IntStream;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.bandeng.community.OpenId;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.support.ResidentTickets;
@@ -26,11 +28,7 @@ class OverloadIT {
         TestResident reporter = TestResident.of(program);
         TestResident refused = TestResident.of(program);
         assertThat(earlier.says("着火了")).contains("119");
-        TurnAdmission admission = program.bean(TurnAdmission.class);
-        IntStream.range(0, TurnAdmission.MAX_TURNS).forEach(turn -> admission
-                .enter(greeting("oOther" + turn), Duration.ofSeconds(30), () -> false)
-                .block());
-        try {
+        Overload.during(program, () -> {
             assertThat(reporter.says("我家厨房的水龙头坏了，一直滴水")).contains("已经存下，不用再发");
             assertThat(reporter.says("11号楼2单元601")).contains("已经存下，不用再发");
             assertThat(sendsToAFullDisk(refused)).contains("没有记下来");
@@ -42,12 +40,35 @@ class OverloadIT {
                             .singleElement()
                             .asString()
                             .contains("11号楼2单元601"));
-        } finally {
-            IntStream.range(0, TurnAdmission.MAX_TURNS).forEach(turn -> admission.leave());
-        }
+        });
         await().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(reporter.says("查进度")).contains("11号楼2单元"));
         assertThat(refused.says("你好")).isNotEmpty().doesNotContain("存下");
+    }
+
+    /** The others alone would take a minute, at one sender in two seconds. */
+    @Test
+    void theKeptAddressOfAFireDoesNotWaitForTheOtherKeptMessages() {
+        TestResident caller = TestResident.of(program);
+        List<TestResident> others =
+                Stream.generate(() -> TestResident.of(program)).limit(30).toList();
+
+        Overload.during(program, () -> {
+            others.stream()
+                    .map(other -> other.postsSoon(other.text("你好", TestResident.nextMsgId())))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+            assertThat(caller.says("8号楼2单元601")).contains("已经存下");
+            assertThat(caller.says("着火了")).contains("119", "编号");
+
+            await().atMost(Duration.ofSeconds(40))
+                    .untilAsserted(() -> assertThat(new ResidentTickets(program, caller).each("place_text"))
+                            .singleElement()
+                            .asString()
+                            .contains("8号楼2单元"));
+        });
+
+        others.forEach(other -> TestEnvironment.weChat().awaitPush(other.openId(), ""));
     }
 
     static InboundMessage greeting(String openId) {

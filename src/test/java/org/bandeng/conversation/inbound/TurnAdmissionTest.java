@@ -135,6 +135,16 @@ class TurnAdmissionTest {
     }
 
     @Test
+    void inALastingOverloadANewMessageIsKeptBeforeAnEarlierOne() {
+        CompletableFuture<Boolean> earlier = enter("oEarlier", Duration.ofSeconds(15), false);
+        assertThat(enter("oInVain", Duration.ZERO, false).join()).isFalse();
+
+        assertThat(enter("oLater", Duration.ofSeconds(16), false).join()).isFalse();
+
+        assertThat(earlier).isNotDone();
+    }
+
+    @Test
     void aTurnGivesUpItsPlaceOnceWhenItEndsOrStalls() {
         CompletableFuture<Boolean> first = enter("oFirst", LONG, false);
         CompletableFuture<Boolean> second = enter("oSecond", LONG, false);

@@ -33,22 +33,33 @@ public class OfferJob {
 
     private volatile @Nullable Round last;
 
-    /** Who is on duty changes only with the minute or with the staff. */
-    private record Round(Instant minute, RoleAssignments roles) {}
+    /**
+     * Who is on duty changes only with the minute or with the staff.
+     *
+     * @param onlyForToday whether the other tickets were left out, because the program was overloaded
+     */
+    private record Round(Instant minute, RoleAssignments roles, boolean onlyForToday) {
+
+        boolean covers(Round other) {
+            return minute.equals(other.minute) && roles.equals(other.roles) && (!onlyForToday || other.onlyForToday);
+        }
+    }
 
     @DueJob
     public Mono<Void> run() {
         return Mono.defer(reassignments::loadAssignmentPolicy).flatMap(policy -> {
-            Round round = new Round(policy.now().truncatedTo(ChronoUnit.MINUTES), policy.roles());
+            Round round = new Round(policy.now().truncatedTo(ChronoUnit.MINUTES), policy.roles(), turns.isFull());
+            Round before = last;
             // Counted from the full minute, the time to accept ends when the resident was told that it would.
-            return round.equals(last) || turns.isFull() || round.roles.titles().isEmpty()
+            return (before != null && before.covers(round))
+                            || round.roles.titles().isEmpty()
                     ? Mono.empty()
-                    : offerAll(policy.at(round.minute)).then(Mono.fromRunnable(() -> last = round));
+                    : offerAll(policy.at(round.minute), round.onlyForToday).then(Mono.fromRunnable(() -> last = round));
         });
     }
 
-    private Mono<Void> offerAll(AssignmentPolicy policy) {
-        return tickets.unassigned()
+    private Mono<Void> offerAll(AssignmentPolicy policy, boolean onlyForToday) {
+        return tickets.unassigned(onlyForToday)
                 // After a storm at night these are thousands, which would hold up the database's event loop for
                 // seconds.
                 .publishOn(Schedulers.boundedElastic())

@@ -169,11 +169,15 @@ public class TicketRepository {
                 staff);
     }
 
-    /** Returns the open tickets that lie with an office, the most pressing first. */
-    Flux<Ticket> unassigned() {
-        return sql.query(
-                Ticket.class,
-                "select " + COLUMNS + "from ticket where assignee_id is null and open order by due_at, id");
+    /**
+     * Returns the open tickets that lie with an office, the most pressing first.
+     *
+     * @param onlyForToday whether to leave out those that can wait for the next working day
+     */
+    Flux<Ticket> unassigned(boolean onlyForToday) {
+        return sql.query(Ticket.class, "select " + COLUMNS + """
+                        from ticket where assignee_id is null and open and (not $1 or urgent or priority = 'today')
+                        order by due_at, id""", onlyForToday);
     }
 
     /** Returns up to nine of a staff member's own tickets that they acted on since the given time, latest first. */

@@ -1,13 +1,16 @@
 package org.bandeng.ticket.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.TownStories;
 import org.bandeng.community.AreaRoleRepository;
+import org.bandeng.conversation.inbound.Overload;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.OfferJob;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,5 +53,25 @@ class OffDutyAlarmIT extends TownStories {
 
         assertThat(hears(fitterZhao, "电梯困人了")).contains(alarm.toString());
         hears(resident, "还没有人接单");
+    }
+
+    @Test
+    void inAnOverloadOnlyWhatCannotWaitIsOfferedToThoseWhoComeOnDuty() {
+        TicketNumber lamp = TestResident.of(program).reports("5号楼2单元3楼楼道灯坏了");
+        TicketNumber alarm = TestResident.of(program).reports("6号楼1单元电梯困人了");
+        assertThat(ticket(alarm).assignee()).isNull();
+        OfferJob offers = program.bean(OfferJob.class);
+
+        Overload.during(program, () -> {
+            dutyIsRestored();
+            program.bean(AreaRoleRepository.class).invalidateCache();
+            offers.run().block();
+
+            await().until(() -> ticket(alarm).assignee() != null);
+            assertThat(ticket(lamp).assignee()).isNull();
+        });
+
+        offers.run().block();
+        await().until(() -> ticket(lamp).assignee() != null);
     }
 }

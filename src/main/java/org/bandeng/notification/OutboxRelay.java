@@ -29,12 +29,16 @@ public class OutboxRelay implements SmartLifecycle {
     private static final Duration POLL_WHILE_STOPPING = Duration.ofMillis(20);
     private static final int BATCH_SIZE = 8;
 
+    /** A call has five seconds and an ordinary push has not, so in an overload each batch waits so long. */
+    private static final Duration GIVING_WAY = Duration.ofSeconds(2);
+
     private final Outbox outbox;
     private final DeliveryQueue queue;
     private final MessageSender sender;
     private final MessageQuota messageQuota;
     private final NoticeTemplates templates;
     private final Delivery delivery;
+    private final InboundLoad load;
     private final Duration interval;
     private final Sinks.Empty<Void> stopping = Sinks.empty();
     private final AtomicReference<@Nullable Disposable> running = new AtomicReference<>();
@@ -46,6 +50,7 @@ public class OutboxRelay implements SmartLifecycle {
             MessageQuota messageQuota,
             NoticeTemplates templates,
             Delivery delivery,
+            InboundLoad load,
             @Value("${bandeng.job-interval}") Duration interval) {
         this.outbox = outbox;
         this.queue = queue;
@@ -53,6 +58,7 @@ public class OutboxRelay implements SmartLifecycle {
         this.messageQuota = messageQuota;
         this.templates = templates;
         this.delivery = delivery;
+        this.load = load;
         this.interval = interval;
     }
 
@@ -117,7 +123,8 @@ public class OutboxRelay implements SmartLifecycle {
         // Avoid recursion: under steady load there is always more to send, and each call would keep the previous one in
         // memory.
         return recover()
-                .thenMany(batchOf(queue.claimOrdinary(BATCH_SIZE))
+                .thenMany(Mono.defer(() -> load.isOverloaded() ? Mono.delay(GIVING_WAY) : Mono.empty())
+                        .then(batchOf(queue.claimOrdinary(BATCH_SIZE)))
                         .delayUntil(batch -> Flux.fromIterable(batch).flatMap(sender::send))
                         .repeat()
                         .takeUntil(List::isEmpty))

@@ -100,7 +100,7 @@ class DeliveryPromiseIT {
                     new SimpleMeterRegistry(),
                     clock);
             this.relay = new OutboxRelay(
-                    outbox, queue, sender, messageQuota, Story::routes, platform, Duration.ofSeconds(1));
+                    outbox, queue, sender, messageQuota, Story::routes, platform, () -> false, Duration.ofSeconds(1));
         }
 
         private static List<DeliveryRoute> routes(String notice) {

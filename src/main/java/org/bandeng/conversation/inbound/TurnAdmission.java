@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
+import org.bandeng.notification.InboundLoad;
 import org.springframework.stereotype.Component;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
@@ -24,7 +25,7 @@ import reactor.core.scheduler.Schedulers;
  */
 @Component
 @Slf4j
-public class TurnAdmission {
+public class TurnAdmission implements InboundLoad {
 
     /** More turns finish no more messages a second. They only slow each other down, and an emergency with them. */
     static final int MAX_TURNS = 12 * Math.max(2, Runtime.getRuntime().availableProcessors());
@@ -125,9 +126,14 @@ public class TurnAdmission {
 
     /** Returns how long a message that arrives now may wait. */
     Duration longestWait(Duration patience) {
+        return isOverloaded() ? patience.dividedBy(OVERLOAD_PATIENCE_DIVISOR) : patience;
+    }
+
+    @Override
+    public boolean isOverloaded() {
         synchronized (waiting) {
             overloaded &= !waiting.isEmpty();
-            return overloaded ? patience.dividedBy(OVERLOAD_PATIENCE_DIVISOR) : patience;
+            return overloaded;
         }
     }
 

@@ -46,6 +46,22 @@ class OverloadIT {
         assertThat(refused.says("你好")).isNotEmpty().doesNotContain("存下");
     }
 
+    @Test
+    void aKeptMessageGetsItsReplyEvenIfTheOverloadLasts() {
+        TestResident resident = TestResident.of(program);
+        TurnAdmission admission = program.bean(TurnAdmission.class);
+
+        Overload.during(program, () -> {
+            admission
+                    .enter(greeting("oPatient"), Duration.ofMinutes(5), () -> false)
+                    .subscribe(admitted -> admission.leave());
+            assertThat(resident.says("11号楼2单元3楼楼道灯坏了")).contains("已经存下");
+
+            TestEnvironment.weChat().awaitPush(resident.openId(), "编号");
+            assertThat(admission.isOverloaded()).isTrue();
+        });
+    }
+
     /** The others alone would take a minute, at one sender in two seconds. */
     @Test
     void theKeptAddressOfAFireDoesNotWaitForTheOtherKeptMessages() {

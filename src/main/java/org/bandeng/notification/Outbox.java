@@ -205,13 +205,18 @@ public class Outbox {
                 .collectMap(id -> id, id -> true);
     }
 
-    /** Pushes a reply whose webhook call has timed out. */
-    public Mono<Void> pushNow(long messageId) {
+    /**
+     * Pushes a reply whose webhook call has timed out.
+     *
+     * @param urgent whether the resident is in danger
+     */
+    public Mono<Void> pushNow(long messageId, boolean urgent) {
         return sql.update("""
-                        insert into delivery as d (message_id, resident_id, status, due_at)
-                        select id, resident_id, 'pending', $1 from message where id = $2
-                        on conflict (message_id) do update set status = 'pending', channel = null, sent_at = null, due_at = $1
-                        where d.status = 'pending' and d.channel is null or d.channel = 'passive'""", clock.instant(), messageId)
+                        insert into delivery as d (message_id, resident_id, status, due_at, urgent)
+                        select id, resident_id, 'pending', $1, $3 from message where id = $2
+                        on conflict (message_id) do update set status = 'pending', channel = null, sent_at = null, due_at = $1,
+                            urgent = d.urgent or $3
+                        where d.status = 'pending' and d.channel is null or d.channel = 'passive'""", clock.instant(), messageId, urgent)
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> wakeRelay(Priority.URGENT));
     }

@@ -154,7 +154,9 @@ public class InboundService {
 
     private Mono<Void> push(Reply reply, InboundMessage message) {
         Long id = reply.messageId();
-        return heldUpdates.putBack(message).then(id == null ? Mono.empty() : outbox.pushNow(id));
+        return heldUpdates
+                .putBack(message)
+                .then(id == null ? Mono.empty() : outbox.pushNow(id, admission.isInDanger(message.openId())));
     }
 
     private String text(String notice) {

@@ -55,7 +55,7 @@ public class PassiveReplies {
             return Mono.just(done.reply());
         }
         return outbox.isBehindPushedReply(done.sender(), id)
-                .flatMap(behind -> behind ? outbox.pushNow(id).thenReturn(Reply.NONE) : Mono.just(done.reply()))
+                .flatMap(behind -> behind ? outbox.pushNow(id, false).thenReturn(Reply.NONE) : Mono.just(done.reply()))
                 .onErrorReturn(done.reply());
     }
 }

@@ -82,6 +82,10 @@ class OverloadIT {
                             .singleElement()
                             .asString()
                             .contains("8号楼2单元"));
+            TestEnvironment.weChat().awaitPush(caller.openId(), "8号楼2单元");
+            assertThat(program.value("""
+                            select bool_and(d.urgent) from delivery d join message m on m.id = d.message_id
+                            join resident r on r.id = d.resident_id where m.reply_to is not null and r.open_id = '%s'""".formatted(caller.openId()))).isEqualTo(true);
         });
 
         others.forEach(other -> TestEnvironment.weChat().awaitPush(other.openId(), ""));

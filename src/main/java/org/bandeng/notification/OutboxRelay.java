@@ -3,6 +3,7 @@ package org.bandeng.notification;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
@@ -42,6 +43,7 @@ public class OutboxRelay implements SmartLifecycle {
     private final Duration interval;
     private final Sinks.Empty<Void> stopping = Sinks.empty();
     private final AtomicReference<@Nullable Disposable> running = new AtomicReference<>();
+    private volatile boolean stopped;
 
     OutboxRelay(
             Outbox outbox,
@@ -102,7 +104,8 @@ public class OutboxRelay implements SmartLifecycle {
     }
 
     private Flux<Void> ordinaryLane(Flux<Priority> signals) {
-        return signals.onBackpressureLatest().concatMap(signal -> drain().onErrorResume(this::logAndWait), 1);
+        return signals.onBackpressureLatest()
+                .concatMap(signal -> drain(() -> !stopped).onErrorResume(this::logAndWait), 1);
     }
 
     private <T> Mono<T> logAndWait(Throwable problem) {
@@ -118,15 +121,15 @@ public class OutboxRelay implements SmartLifecycle {
                 .concatMapIterable(batch -> batch, 1);
     }
 
-    /** Sends all due messages that are not urgent, in batches. */
-    Mono<Void> drain() {
+    /** Sends the due messages that are not urgent, in batches, until none is left or it must not go on. */
+    Mono<Void> drain(BooleanSupplier goOn) {
         // Avoid recursion: under steady load there is always more to send, and each call would keep the previous one in
         // memory.
         return recover()
                 .thenMany(Mono.defer(() -> load.isOverloaded() ? Mono.delay(GIVING_WAY) : Mono.empty())
                         .then(batchOf(queue.claimOrdinary(BATCH_SIZE)))
                         .delayUntil(batch -> Flux.fromIterable(batch).flatMap(sender::send))
-                        .repeat()
+                        .repeat(goOn)
                         .takeUntil(List::isEmpty))
                 .then();
     }
@@ -146,7 +149,7 @@ public class OutboxRelay implements SmartLifecycle {
     /** Stops after the messages in flight have been sent. */
     @Override
     public void stop(Runnable callback) {
-        stopping.tryEmitEmpty();
+        stop();
         Mono.delay(POLL_WHILE_STOPPING)
                 .repeat(() -> isRunning())
                 .take(LONGEST_STOP)
@@ -156,6 +159,7 @@ public class OutboxRelay implements SmartLifecycle {
 
     @Override
     public void stop() {
+        stopped = true;
         stopping.tryEmitEmpty();
     }
 

@@ -149,7 +149,7 @@ class DeliveryPromiseIT {
 
         /** Drains the outbox. After a simulated crash, advances the clock until the leases have expired. */
         private void drainOrCrash() {
-            boolean crashed = Boolean.TRUE.equals(relay.drain()
+            boolean crashed = Boolean.TRUE.equals(relay.drain(() -> true)
                     .thenReturn(false)
                     .timeout(CRASH, Mono.just(true))
                     .block());
@@ -196,7 +196,7 @@ class DeliveryPromiseIT {
             for (int round = 0; round < 8; round++) {
                 clock.goOn(Duration.ofMinutes(11));
                 residents.forEach(resident -> interacts(resident, MessagingWindow.MESSAGE));
-                relay.drain().block();
+                relay.drain(() -> true).block();
             }
         }
 

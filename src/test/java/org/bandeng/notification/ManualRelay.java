@@ -24,7 +24,7 @@ public final class ManualRelay {
                 .collectList()
                 .flatMapIterable(urgent -> urgent)
                 .concatMap(sender::send)
-                .then(relay.drain())
+                .then(relay.drain(() -> true))
                 .block();
     }
 }

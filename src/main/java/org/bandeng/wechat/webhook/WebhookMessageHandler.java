@@ -21,6 +21,8 @@ import org.bandeng.data.DueJob;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.wechat.AccountEventRepository;
 import org.bandeng.wechat.WeChatProperties;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -43,6 +45,8 @@ class WebhookMessageHandler {
 
     /** The failed attempts by message key. */
     private final Map<String, Integer> failures = new ConcurrentHashMap<>();
+
+    private volatile boolean closing;
 
     private final InboundService inbound;
     private final UnhandledMessages unhandled;
@@ -141,9 +145,15 @@ class WebhookMessageHandler {
     Mono<Void> recoverSpooled() {
         return bySender(Flux.defer(deferredMessages::spooled))
                 .flatMap(senders -> recover(givingWay(senders).take(ROUND)).map(taken -> taken < senders.size()))
-                .repeat()
+                .repeat(() -> !closing)
                 .takeWhile(more -> more)
                 .then();
+    }
+
+    /** The port is closed while the program stops, so the kept calls wait for the next start. */
+    @EventListener(ContextClosedEvent.class)
+    void close() {
+        closing = true;
     }
 
     /** Senders in danger come first. Reading thousands of calls takes seconds, so it leaves the database's event loop. */
@@ -159,7 +169,8 @@ class WebhookMessageHandler {
     private Flux<List<Kept>> givingWay(List<List<Kept>> senders) {
         return Flux.fromIterable(senders)
                 .concatMap(ofSender ->
-                        inbound.giveWay(ofSender.get(0).message.openId()).thenReturn(ofSender));
+                        inbound.giveWay(ofSender.get(0).message.openId()).thenReturn(ofSender))
+                .takeWhile(ofSender -> !closing);
     }
 
     /** Keeps each sender's order, so a message that fails holds up its sender's later ones. Returns the number of senders. */
@@ -173,7 +184,12 @@ class WebhookMessageHandler {
                                 })
                                 .then(Mono.just(ofSender)),
                         SENDERS_AT_ONCE)
-                .count();
+                .count()
+                .doOnNext(count -> {
+                    if (count > 0) {
+                        log.warn("The kept messages of {} residents were taken up again", count);
+                    }
+                });
     }
 
     private record Kept(String key, InboundMessage message, boolean urgent) {}
@@ -189,7 +205,6 @@ class WebhookMessageHandler {
     }
 
     private Mono<Void> reprocess(Kept kept) {
-        log.warn("A message that was answered but not done is taken up again");
         return inbound.resume(kept.message)
                 .onErrorResume(problem -> failures.merge(kept.key, 1, Integer::sum) < MAX_ATTEMPTS
                         ? Mono.error(problem)

@@ -5,19 +5,25 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.bandeng.community.OpenId;
 import org.bandeng.notification.MessagingWindow;
+import org.bandeng.support.PreparedData;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.wechat.webhook.CallSpool;
 import org.junit.jupiter.api.Test;
 
 /** While as many turns are in progress as the program allows, ordinary messages wait on disk and emergencies do not. */
 class OverloadIT {
+
+    private static final int CROWD = 30;
 
     private final TestProgram program = TestEnvironment.program();
 
@@ -66,14 +72,10 @@ class OverloadIT {
     @Test
     void theKeptAddressOfAFireDoesNotWaitForTheOtherKeptMessages() {
         TestResident caller = TestResident.of(program);
-        List<TestResident> others =
-                Stream.generate(() -> TestResident.of(program)).limit(30).toList();
+        List<TestResident> others = new ArrayList<>();
 
         Overload.during(program, () -> {
-            others.stream()
-                    .map(other -> other.postsSoon(other.text("你好", TestResident.nextMsgId())))
-                    .toList()
-                    .forEach(CompletableFuture::join);
+            others.addAll(keepGreetings(program));
             assertThat(caller.says("8号楼2单元601")).contains("已经存下");
             assertThat(caller.says("着火了")).contains("119", "编号");
 
@@ -89,6 +91,38 @@ class OverloadIT {
         });
 
         others.forEach(other -> TestEnvironment.weChat().awaitPush(other.openId(), ""));
+    }
+
+    /** The port is closed during a stop, so a long one would refuse calls for help. */
+    @Test
+    void aStopLeavesKeptMessagesForTheNextStart() {
+        TestProgram stopping = TestProgram.start(
+                PreparedData.directory(), TestEnvironment.arguments("--bandeng.wechat.compatible=true"));
+        CallSpool spool = stopping.bean(CallSpool.class);
+        AtomicInteger kept = new AtomicInteger();
+
+        Overload.during(stopping, () -> {
+            try (stopping) {
+                keepGreetings(stopping);
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() -> spool.list().block().size() < CROWD);
+                kept.set(spool.list().block().size());
+            }
+        });
+
+        assertThat(spool.list().block())
+                .as("only those under way are finished")
+                .hasSizeGreaterThanOrEqualTo(kept.get() - 2);
+    }
+
+    private static List<TestResident> keepGreetings(TestProgram program) {
+        List<TestResident> crowd =
+                Stream.generate(() -> TestResident.of(program)).limit(CROWD).toList();
+        crowd.stream()
+                .map(each -> each.postsSoon(each.text("你好", TestResident.nextMsgId())))
+                .toList()
+                .forEach(CompletableFuture::join);
+        return crowd;
     }
 
     static InboundMessage greeting(String openId) {

@@ -130,7 +130,7 @@ class TurnAdmissionTest {
 
         admission.leave();
         assertThat(early).isCompletedWithValue(true);
-        enter("oNeighbour", LONG, false);
+        assertThat(enter("oNeighbour", LONG, false)).isNotDone();
         assertThat(admission.longestWait(LONG)).isEqualTo(LONG);
     }
 

@@ -126,11 +126,11 @@ public class WeChatApi {
     /** The menu as it is now; empty if there is none. */
     Mono<JsonNode> menu() {
         String path = "/cgi-bin/menu/get";
-        return call(path, token -> http.get(path, token, Map.of()))
-                .map(answer -> answer.path("menu"))
-                .onErrorResume(
-                        problem -> problem instanceof WeChatException none && none.errcode() == NO_MENU,
-                        none -> Mono.empty());
+        // Having no menu is an answer, and must not be recorded as a fault of the connection.
+        return call(path, token -> http.get(path, token, Map.of())
+                        .onErrorComplete(
+                                problem -> problem instanceof WeChatException none && none.errcode() == NO_MENU))
+                .map(answer -> answer.path("menu"));
     }
 
     /** Returns the ticket that signs pages for the JS-SDK. */

@@ -241,6 +241,7 @@ class SetupGuideIT {
         assertThat(open())
                 .contains("callback", "templates", "menu", "bound", "qr")
                 .doesNotContain("account", "api", "leftovers");
+        assertThat(open()).as("after WeChat has said that there is no menu").doesNotContain("api");
     }
 
     @Test

@@ -85,7 +85,7 @@ class TurnRepository {
     /** Finds the reply to the message with this deduplication key. */
     Mono<Reply> replyTo(String key) {
         return sql.queryFirst(Reply.class, """
-                select o.id as message_id, coalesce(o.content, '') as text from message i left join message o on o.reply_to = i.id
-                where i.dedup_key = $1 order by o.id limit 1""", key);
+                select o.id as message_id, coalesce(o.content, '') as text, false as claimed
+                from message i left join message o on o.reply_to = i.id where i.dedup_key = $1 order by o.id limit 1""", key);
     }
 }

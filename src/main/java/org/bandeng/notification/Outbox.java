@@ -46,7 +46,7 @@ public class Outbox {
     /**
      * Inserts the bot's replies to running webhook calls. Format it with a source of rows that have {@code resident}, {@code
      * message} (the one answered), {@code reply}, {@code kind}, {@code choices} and {@code at}. Such a reply gets a
-     * delivery only if the call times out and {@link #pushNow} sends it.
+     * delivery only if the call times out or WeChat repeats it.
      */
     public static final String PASSIVE_REPLIES = """
             replied as (
@@ -196,12 +196,11 @@ public class Outbox {
 
     private Mono<Map<Long, Boolean>> takeAsPassiveReplies(List<Long> messages) {
         return sql.query(Long.class, """
-                        with taken as (
-                            update delivery set status = 'sent', channel = 'passive', sent_at = $1
-                            where message_id = any($2) and (status = 'pending' and channel is null or channel = 'passive')
-                            returning message_id)
-                        select message_id from taken
-                        union all select id from message where id = any($2) and not exists (select 1 from delivery where message_id = id)""", clock.instant(), messages.toArray(Long[]::new))
+                        insert into delivery as d (message_id, resident_id, status, channel, due_at, sent_at)
+                        select id, resident_id, 'sent', 'passive', $1, $1 from message where id = any($2)
+                        on conflict (message_id) do update set status = 'sent', channel = 'passive', sent_at = $1
+                        where d.status = 'pending' and d.channel is null or d.channel = 'passive'
+                        returning message_id""", clock.instant(), messages.toArray(Long[]::new))
                 .collectMap(id -> id, id -> true);
     }
 
@@ -209,14 +208,15 @@ public class Outbox {
      * Pushes a reply whose webhook call has timed out.
      *
      * @param urgent whether the resident is in danger
+     * @param claimed whether it was this call that {@link #takeAsPassiveReply claimed} it. If another has, that one delivers it
      */
-    public Mono<Void> pushNow(long messageId, boolean urgent) {
+    public Mono<Void> pushNow(long messageId, boolean urgent, boolean claimed) {
         return sql.update("""
                         insert into delivery as d (message_id, resident_id, status, due_at, urgent)
                         select id, resident_id, 'pending', $1, $3 from message where id = $2
                         on conflict (message_id) do update set status = 'pending', channel = null, sent_at = null, due_at = $1,
                             urgent = d.urgent or $3
-                        where d.status = 'pending' and d.channel is null or d.channel = 'passive'""", clock.instant(), messageId, urgent)
+                        where d.status = 'pending' and d.channel is null or $4 and d.channel = 'passive'""", clock.instant(), messageId, urgent, claimed)
                 .filter(rows -> rows > 0)
                 .flatMap(rows -> wakeRelay(Priority.URGENT));
     }

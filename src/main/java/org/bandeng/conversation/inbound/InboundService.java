@@ -156,7 +156,10 @@ public class InboundService {
         Long id = reply.messageId();
         return heldUpdates
                 .putBack(message)
-                .then(id == null ? Mono.empty() : outbox.pushNow(id, admission.isInDanger(message.openId())));
+                .then(
+                        id == null
+                                ? Mono.empty()
+                                : outbox.pushNow(id, admission.isInDanger(message.openId()), reply.claimed()));
     }
 
     private String text(String notice) {

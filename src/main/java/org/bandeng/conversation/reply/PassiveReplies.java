@@ -45,7 +45,8 @@ public class PassiveReplies {
                 .doOnError(problem -> log.warn("A reply could not be taken along and will be pushed", problem))
                 .onErrorReturn(false)
                 .defaultIfEmpty(true)
-                .flatMap(ours -> heldUpdates.addAgain(ours ? reply : Reply.NONE, message));
+                .flatMap(ours -> heldUpdates.addAgain(ours ? reply : Reply.NONE, message))
+                .map(whole -> new Reply(whole.text(), whole.messageId(), true));
     }
 
     /** A passive reply would overtake the pushed reply to a slow earlier message, so it is pushed behind that one. */
@@ -55,7 +56,8 @@ public class PassiveReplies {
             return Mono.just(done.reply());
         }
         return outbox.isBehindPushedReply(done.sender(), id)
-                .flatMap(behind -> behind ? outbox.pushNow(id, false).thenReturn(Reply.NONE) : Mono.just(done.reply()))
+                .flatMap(behind ->
+                        behind ? outbox.pushNow(id, false, false).thenReturn(Reply.NONE) : Mono.just(done.reply()))
                 .onErrorReturn(done.reply());
     }
 }

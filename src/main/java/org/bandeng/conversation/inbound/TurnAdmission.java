@@ -21,7 +21,7 @@ import reactor.core.scheduler.Schedulers;
 
 /**
  * Lets few turns run at once, so that each is quick. Other messages wait in the order of their arrival for as long as their reply can
- * still be in time, and only briefly in a lasting overload. Emergencies overtake them.
+ * still be in time, but in a lasting overload only a few do. Emergencies overtake them.
  */
 @Component
 @Slf4j
@@ -53,7 +53,7 @@ public class TurnAdmission implements InboundLoad {
             Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, "danger", 60, true);
 
     /** In a lasting overload, a long queue serves no more people. It only makes every reply late and fills the heap. */
-    private static final int OVERLOAD_PATIENCE_DIVISOR = 4;
+    static final int MAX_WAITING_IN_OVERLOAD = MAX_TURNS;
 
     /** Guards itself, {@link #overloaded} and {@link #turns}. */
     private final Set<Waiter> waiting = new LinkedHashSet<>();
@@ -101,15 +101,14 @@ public class TurnAdmission implements InboundLoad {
         return Mono.defer(() -> {
             Waiter waiter = new Waiter(message, Sinks.one());
             boolean isPostponed = postponed.getIfPresent(message.openId()) != null;
-            Duration limit = longestWait(patience);
+            boolean waits;
             synchronized (waiting) {
                 if ((turns.get() < MAX_TURNS && !isPostponed) || isInDanger(message.openId())) {
                     turns.incrementAndGet();
                     return Mono.just(true);
                 }
-                if (isPostponed || waiting.size() >= MAX_WAITING) {
-                    waiter.admitted.tryEmitValue(false);
-                } else {
+                waits = !isPostponed && hasRoomFor(message.openId());
+                if (waits) {
                     waiting.add(waiter);
                 }
             }
@@ -117,16 +116,23 @@ public class TurnAdmission implements InboundLoad {
                     .subscribeOn(FOR_DANGER)
                     .doOnError(problem -> log.error("A waiting message could not be checked for danger", problem))
                     .onErrorReturn(false);
-            return await(waiter, limit, urgent)
+            return (waits ? await(waiter, patience, urgent) : Mono.just(false))
                     .flatMap(admitted -> admitted
                             ? Mono.just(true)
                             : urgent.doOnNext(overtakes -> afterRefusal(message, overtakes)));
         });
     }
 
-    /** Returns how long a message that arrives now may wait. */
-    Duration longestWait(Duration patience) {
-        return isOverloaded() ? patience.dividedBy(OVERLOAD_PATIENCE_DIVISOR) : patience;
+    /** A sender who waits already may add a message, because it could be the emergency with which the earlier one overtakes. */
+    private boolean hasRoomFor(OpenId sender) {
+        return waiting.size() < (isOverloaded() ? MAX_WAITING_IN_OVERLOAD : MAX_WAITING)
+                || (waiting.size() < MAX_WAITING && !waitersOf(sender).isEmpty());
+    }
+
+    private List<Waiter> waitersOf(OpenId sender) {
+        return waiting.stream()
+                .filter(each -> sender.equals(each.message.openId()))
+                .toList();
     }
 
     @Override
@@ -170,15 +176,12 @@ public class TurnAdmission implements InboundLoad {
 
     /** A sender's messages stay in order: the earlier ones overtake with one, and the later ones are kept with it. */
     private void settle(Waiter waiter, boolean admitted) {
-        String sender = waiter.message.openId().value();
         List<Waiter> ofSender;
         synchronized (waiting) {
             if (!waiting.contains(waiter)) {
                 return;
             }
-            ofSender = waiting.stream()
-                    .filter(each -> sender.equals(each.message.openId().value()))
-                    .toList();
+            ofSender = waitersOf(waiter.message.openId());
             ofSender.forEach(waiting::remove);
             if (admitted) {
                 turns.addAndGet(ofSender.size());

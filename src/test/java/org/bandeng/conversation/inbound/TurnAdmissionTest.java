@@ -121,27 +121,25 @@ class TurnAdmissionTest {
     }
 
     @Test
-    void theWaitIsBriefFromAWaitInVainUntilTheQueueIsEmpty() {
-        CompletableFuture<Boolean> early = enter("oEarly", LONG, false);
-        assertThat(admission.longestWait(LONG)).isEqualTo(LONG);
-
-        assertThat(enter("oInVain", Duration.ZERO, false).join()).isFalse();
-        assertThat(admission.longestWait(LONG)).isEqualTo(LONG.dividedBy(4));
+    void theQueueIsShortFromAWaitInVainUntilItIsEmpty() {
+        fillTheQueueOfAnOverload();
+        assertThat(enter("oLate", LONG, false).join()).isFalse();
 
         admission.leave();
-        assertThat(early).isCompletedWithValue(true);
         assertThat(enter("oNeighbour", LONG, false)).isNotDone();
-        assertThat(admission.longestWait(LONG)).isEqualTo(LONG);
+
+        IntStream.range(0, TurnAdmission.MAX_WAITING_IN_OVERLOAD).forEach(turn -> admission.leave());
+        assertThat(admission.isOverloaded()).isFalse();
     }
 
     @Test
-    void inALastingOverloadANewMessageIsKeptBeforeAnEarlierOne() {
-        CompletableFuture<Boolean> earlier = enter("oEarlier", Duration.ofSeconds(15), false);
-        assertThat(enter("oInVain", Duration.ZERO, false).join()).isFalse();
+    void anEmergencyAndItsAddressOvertakeAFullQueue() {
+        CompletableFuture<Boolean> address = enter("oFire", LONG, false);
+        fillTheQueueOfAnOverload();
 
-        assertThat(enter("oLater", Duration.ofSeconds(16), false).join()).isFalse();
-
-        assertThat(earlier).isNotDone();
+        assertThat(enter("oGas", LONG, true).join()).isTrue();
+        assertThat(enter("oFire", LONG, true).join()).isTrue();
+        assertThat(address).isCompletedWithValue(true);
     }
 
     @Test
@@ -161,5 +159,13 @@ class TurnAdmissionTest {
 
     private CompletableFuture<Boolean> enter(String sender, Duration patience, boolean emergency) {
         return admission.enter(greeting(sender), patience, () -> emergency).toFuture();
+    }
+
+    private void fillTheQueueOfAnOverload() {
+        IntStream.range(0, TurnAdmission.MAX_WAITING_IN_OVERLOAD)
+                .forEach(sender ->
+                        assertThat(enter("oEarly" + sender, LONG, false)).isNotDone());
+        assertThat(enter("oInVain", Duration.ZERO, false).join()).isFalse();
+        assertThat(admission.isOverloaded()).isTrue();
     }
 }

@@ -82,9 +82,11 @@ public final class EmergencyDetector {
     private final LongMessageModel longMessages;
     private final MessageTimes messageTimes = new MessageTimes();
     private final ClauseTimes times = ClauseTimes.shipped();
+
+    /** A full cache turns new entries away, so these last no longer than a call can wait. */
     private final Cache<String, Danger> ahead = Caffeine.newBuilder()
-            .maximumSize(1_000)
-            .expireAfterWrite(Duration.ofMinutes(1))
+            .maximumSize(5_000)
+            .expireAfterWrite(Duration.ofSeconds(5))
             .build();
 
     /** @param examples messages by emergency type; {@code -} means no emergency */

@@ -2,6 +2,7 @@ package org.bandeng.ticket;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ChangeFeed;
@@ -54,15 +55,19 @@ public class OfferJob {
             return (before != null && before.covers(round))
                             || round.roles.titles().isEmpty()
                     ? Mono.empty()
-                    : offerAll(policy.at(round.minute), round.onlyForToday).then(Mono.fromRunnable(() -> last = round));
+                    : offerAll(policy.at(round.minute), round);
         });
     }
 
-    private Mono<Void> offerAll(AssignmentPolicy policy, boolean onlyForToday) {
-        return tickets.unassigned(onlyForToday)
+    /** An overload may begin during the round. The remaining tickets that can wait are then left to a later one. */
+    private Mono<Void> offerAll(AssignmentPolicy policy, Round round) {
+        AtomicBoolean onlyForToday = new AtomicBoolean(round.onlyForToday);
+        return tickets.unassigned(round.onlyForToday)
                 // After a storm at night these are thousands, which would hold up the database's event loop for
                 // seconds.
                 .publishOn(Schedulers.boundedElastic())
+                .doOnNext(ticket -> onlyForToday.compareAndSet(false, turns.isFull()))
+                .filter(ticket -> !onlyForToday.get() || ticket.urgent() || ticket.isForToday())
                 .filter(ticket -> policy.offer(ticket, PastOffers.NONE).isPresent())
                 .map(Ticket::number)
                 .collectList()
@@ -70,7 +75,7 @@ public class OfferJob {
                 .concatMap(number -> offer(number, policy)
                         .doOnError(problem -> log.warn("Ticket {} could not be offered, trying again", number, problem))
                         .onErrorComplete())
-                .then();
+                .then(Mono.fromRunnable(() -> last = new Round(round.minute, round.roles, onlyForToday.get())));
     }
 
     private Mono<Ticket> offer(TicketNumber number, AssignmentPolicy policy) {

@@ -28,7 +28,7 @@ public final class Batcher<I, K, R> {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** Under load, the pause lets the next batch grow. A statement costs much more than one more row. */
-    private static final Duration PAUSE = Duration.ofMillis(20);
+    private static final Duration PAUSE = Duration.ofMillis(40);
 
     private final Function<I, K> key;
     private final Function<List<I>, Mono<Map<K, R>>> statement;

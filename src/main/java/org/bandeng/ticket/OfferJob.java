@@ -59,7 +59,7 @@ public class OfferJob {
         });
     }
 
-    /** An overload may begin during the round. The remaining tickets that can wait are then left to a later one. */
+    /** An overload may begin while the tickets are read. The remaining ones that can wait are then left to a later round. */
     private Mono<Void> offerAll(AssignmentPolicy policy, Round round) {
         AtomicBoolean onlyForToday = new AtomicBoolean(round.onlyForToday);
         return tickets.unassigned(round.onlyForToday)

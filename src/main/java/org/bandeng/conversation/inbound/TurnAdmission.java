@@ -110,6 +110,8 @@ public class TurnAdmission implements InboundLoad {
                 waits = !isPostponed && hasRoomFor(message.openId());
                 if (waits) {
                     waiting.add(waiter);
+                } else if (!isPostponed) {
+                    postponed.put(message.openId(), message.key());
                 }
             }
             Mono<Boolean> urgent = Mono.fromSupplier(() -> overtakes(message, isEmergency))

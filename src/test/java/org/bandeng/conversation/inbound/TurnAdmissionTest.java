@@ -143,6 +143,22 @@ class TurnAdmissionTest {
     }
 
     @Test
+    void aMessageStaysBehindOneThatIsStillCheckedForDanger() {
+        fillTheQueueOfAnOverload();
+        CompletableFuture<Boolean> isEmergency = new CompletableFuture<>();
+        CompletableFuture<Boolean> first =
+                admission.enter(greeting("oLamp"), LONG, isEmergency::join).toFuture();
+        admission.leave();
+
+        CompletableFuture<Boolean> second = enter("oLamp", LONG, false);
+        IntStream.range(0, TurnAdmission.MAX_WAITING_IN_OVERLOAD).forEach(turn -> admission.leave());
+        isEmergency.complete(false);
+
+        assertThat(first.join()).isFalse();
+        assertThat(second.join()).isFalse();
+    }
+
+    @Test
     void aTurnGivesUpItsPlaceOnceWhenItEndsOrStalls() {
         CompletableFuture<Boolean> first = enter("oFirst", LONG, false);
         CompletableFuture<Boolean> second = enter("oSecond", LONG, false);

@@ -197,7 +197,8 @@ public class Outbox {
     private Mono<Map<Long, Boolean>> takeAsPassiveReplies(List<Long> messages) {
         return sql.query(Long.class, """
                         insert into delivery as d (message_id, resident_id, status, channel, due_at, sent_at)
-                        select id, resident_id, 'sent', 'passive', $1, $1 from message where id = any($2)
+                        select m.id, r.id, 'sent', 'passive', $1, $1 from message m join resident r on r.id = m.resident_id
+                        where m.id = any($2) and r.erased_at is null for key share of r
                         on conflict (message_id) do update set status = 'sent', channel = 'passive', sent_at = $1
                         where d.status = 'pending' and d.channel is null or d.channel = 'passive'
                         returning message_id""", clock.instant(), messages.toArray(Long[]::new))

@@ -42,8 +42,9 @@ public class PassiveReplies {
     public Mono<Reply> repeat(Reply reply, InboundMessage message) {
         return Mono.justOrEmpty(reply.messageId())
                 .flatMap(outbox::takeAsPassiveReply)
-                .doOnError(problem -> log.warn("A reply could not be taken along and will be pushed", problem))
-                .onErrorReturn(false)
+                .doOnError(problem -> log.warn("A reply could not be claimed and may arrive twice", problem))
+                // The claim may be stored all the same, and then nobody else would deliver the reply.
+                .onErrorReturn(true)
                 .defaultIfEmpty(true)
                 .flatMap(ours -> heldUpdates.addAgain(ours ? reply : Reply.NONE, message))
                 .map(whole -> new Reply(whole.text(), whole.messageId(), true));

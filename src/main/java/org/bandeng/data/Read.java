@@ -16,9 +16,11 @@ public final class Read<P extends Record, T> {
     public Read(Class<P> values, Class<T> result, String sql) {
         this.result = result;
         this.rows = new RowWriter(values, "");
-        // The offset keeps the query a lookup for each row. The subquery hides the rows, so that PostgreSQL reuses its
-        // plan.
+        // The offset keeps the query a lookup for each row.
+        // Planning takes longer than the lookups. PostgreSQL reuses a plan only if it looks cheaper than the
+        // first ones, made for given values and smaller tables. So the subquery hides the values, and the limit,
+        // which cuts nothing, is a parameter: an unknown limit divides the estimated cost by ten.
         this.sql = "select found.*, given.unit from " + rows.table().replace("$1::jsonb", "(select $1::jsonb)")
-                + ", lateral (" + sql + " offset 0) found";
+                + ", lateral (" + sql + " offset 0) found limit $2";
     }
 }

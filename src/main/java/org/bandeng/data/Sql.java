@@ -116,7 +116,7 @@ public class Sql {
         List<Record> distinct = values.stream().distinct().toList();
         String given = RowWriter.array(json ->
                 IntStream.range(0, distinct.size()).forEach(unit -> read.rows.write(unit, distinct.get(unit), json)));
-        return bind(read.sql, given)
+        return bind(read.sql, given, Long.MAX_VALUE)
                 .map((row, metadata) -> Map.entry(
                         distinct.get(Objects.requireNonNull(row.get("unit", Integer.class))),
                         Objects.requireNonNull(

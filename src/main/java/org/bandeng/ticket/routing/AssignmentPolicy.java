@@ -110,10 +110,11 @@ public record AssignmentPolicy(
         RoutingCriteria criteria = RoutingCriteria.of(ticket);
         return rules().levelsOf(criteria, ticket.level())
                 .filter(level -> ticket.status() == TicketStatus.DISPATCHED && past.allows(level))
+                // Deadlines are dear to compute, and at night thousands of tickets find nobody.
+                .filter(level -> assigneeAt(level, criteria, past.passed()).isPresent())
                 .map(level ->
                         level == ticket.level() ? next(ticket, past.passed()) : atLevel(level, criteria, past.passed()))
                 .flatMap(Optional::stream)
-                .filter(assignment -> assignment.assignee() != null)
                 .findFirst()
                 .or(() -> Optional.of(criteria)
                         .filter(RoutingCriteria::today)
@@ -279,14 +280,7 @@ public record AssignmentPolicy(
     /** Returns the assignment at a level, or empty if it has neither an available assignee nor an office. */
     private Optional<Assignment> atLevel(Level level, RoutingCriteria criteria, Set<StaffId> asked) {
         Place place = rules().place(criteria);
-        Reach reach = rules().reach(level, criteria);
-        StaffId assignee = rules().titles(level, criteria, reach).stream()
-                .flatMap(equals ->
-                        roles.onDutyFor(equals, reach, place, directory, deadlines.calendar(), local()).stream())
-                .map(StaffMember::id)
-                .filter(each -> !asked.contains(each))
-                .findFirst()
-                .orElse(null);
+        StaffId assignee = assigneeAt(level, criteria, asked).orElse(null);
         boolean hasOffice = level != Level.BUILDING
                 && (level != Level.COMPOUND
                         || place != null && !place.office().isEmpty()
@@ -298,6 +292,17 @@ public record AssignmentPolicy(
                 new Assignment(level, rules().officeOf(assignee, level, criteria), assignee, null, null, null);
         return Optional.of(deadlinesFor(criteria)
                 .assigned(assignment, rules().limits(level, criteria), criteria.countsElapsedTime(), now));
+    }
+
+    private Optional<StaffId> assigneeAt(Level level, RoutingCriteria criteria, Set<StaffId> asked) {
+        Place place = rules().place(criteria);
+        Reach reach = rules().reach(level, criteria);
+        return rules().titles(level, criteria, reach).stream()
+                .flatMap(equals ->
+                        roles.onDutyFor(equals, reach, place, directory, deadlines.calendar(), local()).stream())
+                .map(StaffMember::id)
+                .filter(each -> !asked.contains(each))
+                .findFirst();
     }
 
     private Responsibilities rules() {

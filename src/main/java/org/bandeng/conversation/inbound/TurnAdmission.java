@@ -53,7 +53,7 @@ public class TurnAdmission implements InboundLoad {
             Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, "danger", 60, true);
 
     /** In a lasting overload, a long queue serves no more people. It only makes every reply late and fills the heap. */
-    static final int MAX_WAITING_IN_OVERLOAD = MAX_TURNS;
+    static final int MAX_WAITING_IN_OVERLOAD = 2 * MAX_TURNS;
 
     /** Guards itself, {@link #overloaded} and {@link #turns}. */
     private final Set<Waiter> waiting = new LinkedHashSet<>();

@@ -478,7 +478,7 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
         <configuration>
-          <jvmArguments>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-ShrinkHeapInSteps -XX:MetaspaceSize=128m -Xmn40m -XX:SurvivorRatio=4 -Xms128m -Xmx256m -XX:+ExitOnOutOfMemoryError</jvmArguments>
+          <jvmArguments>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-ShrinkHeapInSteps -XX:MetaspaceSize=128m -Xmn40m -XX:SurvivorRatio=4 -XX:TargetSurvivorRatio=90 -Xms128m -Xmx256m -XX:+ExitOnOutOfMemoryError</jvmArguments>
         </configuration>
         <executions>
           <execution>

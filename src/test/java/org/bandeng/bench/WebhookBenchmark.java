@@ -137,7 +137,7 @@ public final class WebhookBenchmark implements Callable<Integer> {
         Future<Replies> alarms = load.meanwhile(residents::fire, seconds);
         Replies reports = load.burst(residents::firstReport, (int) (2 * capacity * seconds), 2 * capacity);
         Replies fires = alarms.get();
-        double share = reports.real() * 1e9 / (System.nanoTime() - start) / capacity;
+        double share = (reports.real() + fires.real()) * 1e9 / (System.nanoTime() - start) / capacity;
         long end = System.nanoTime();
         Callable<Long> unanswered = () -> reports.kept().stream()
                 .filter(sender -> !weChat.hasPushedTo(sender))

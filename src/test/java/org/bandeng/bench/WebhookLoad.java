@@ -14,7 +14,7 @@ import org.bandeng.support.TestResident;
 /** Sends to a webhook, either as fast as it answers or at a fixed rate. */
 record WebhookLoad(int port) {
 
-    private static final int CONNECTIONS = 64;
+    private static final int SENDERS = 64;
 
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();
 
@@ -23,18 +23,15 @@ record WebhookLoad(int port) {
         void play(ReplayedResidents.Webhook webhook) throws IOException;
     }
 
-    /** Each connection sends its next message when it has the reply to the last. */
+    /** Each sender sends the next message when it has the reply to the last. */
     Replies saturate(Scenario scenario, Duration duration) throws InterruptedException, ExecutionException {
         Replies replies = new Replies();
         long end = System.nanoTime() + duration.toNanos();
         List<Future<?>> senders = new ArrayList<>();
-        for (int i = 0; i < CONNECTIONS; i++) {
+        for (int i = 0; i < SENDERS; i++) {
             senders.add(THREADS.submit(() -> {
-                try (WebhookConnection connection = new WebhookConnection(port)) {
-                    while (System.nanoTime() < end) {
-                        scenario.play((from, words) ->
-                                replies.add(System.nanoTime(), from.openId(), connection.post(from, words)));
-                    }
+                while (System.nanoTime() < end) {
+                    scenario.play((from, words) -> replies.add(System.nanoTime(), from.openId(), post(from, words)));
                 }
                 return null;
             }));
@@ -43,7 +40,7 @@ record WebhookLoad(int port) {
         return replies;
     }
 
-    /** Residents write at a fixed rate, on new connections. A reply's time counts from when its call was due. */
+    /** Residents write at a fixed rate. A reply's time counts from when its call was due. */
     Replies burst(Scenario scenario, int residents, double perSecond) throws InterruptedException, ExecutionException {
         Replies replies = new Replies();
         long start = System.nanoTime();
@@ -65,6 +62,7 @@ record WebhookLoad(int port) {
         return THREADS.submit(() -> burst(scenario, seconds, 1));
     }
 
+    /** Each call has a new connection, as behind the sample proxy. */
     private String post(TestResident from, String words) {
         try (WebhookConnection connection = new WebhookConnection(port)) {
             return connection.post(from, words);

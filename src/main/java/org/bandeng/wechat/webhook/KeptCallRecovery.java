@@ -53,11 +53,11 @@ class KeptCallRecovery {
         this.parser = new WeChatMessageParser(clock);
     }
 
-    /** Processes calls that a crashed instance acknowledged with "success" but did not finish. */
+    /** Processes calls that a crashed instance acknowledged with "success" but did not finish. They are few and late, so they do not give way. */
     @Scheduled(fixedDelay = 15_000, initialDelay = 5_000)
     Mono<Void> recoverAbandoned() {
         return bySender(Flux.defer(deferredMessages::claimAbandoned))
-                .flatMap(senders -> recover(givingWay(senders)))
+                .flatMap(senders -> recover(Flux.fromIterable(senders)))
                 .then();
     }
 
@@ -90,13 +90,13 @@ class KeptCallRecovery {
     private Flux<List<Kept>> givingWay(List<List<Kept>> senders) {
         return Flux.fromIterable(senders)
                 .concatMap(ofSender ->
-                        inbound.giveWay(ofSender.get(0).message.openId()).thenReturn(ofSender))
-                .takeWhile(ofSender -> !closing);
+                        inbound.giveWay(ofSender.get(0).message.openId()).thenReturn(ofSender));
     }
 
     /** Keeps each sender's order, so a message that fails holds up its sender's later ones. Returns the number of senders. */
     private Mono<Long> recover(Flux<List<Kept>> senders) {
-        return senders.flatMap(
+        return senders.takeWhile(ofSender -> !closing)
+                .flatMap(
                         ofSender -> Flux.fromIterable(ofSender)
                                 .concatMap(this::reprocess)
                                 .onErrorResume(problem -> {

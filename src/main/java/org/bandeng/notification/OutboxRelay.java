@@ -31,7 +31,7 @@ public class OutboxRelay implements SmartLifecycle {
     private static final int BATCH_SIZE = 8;
 
     /** A call has five seconds and an ordinary push has not, so in an overload each batch waits so long. */
-    private static final Duration GIVING_WAY = Duration.ofSeconds(2);
+    private static final Duration GIVING_WAY = Duration.ofSeconds(5);
 
     private final Outbox outbox;
     private final DeliveryQueue queue;
@@ -126,12 +126,17 @@ public class OutboxRelay implements SmartLifecycle {
         // Avoid recursion: under steady load there is always more to send, and each call would keep the previous one in
         // memory.
         return recover()
-                .thenMany(Mono.defer(() -> load.isOverloaded() ? Mono.delay(GIVING_WAY) : Mono.empty())
+                .thenMany(Mono.defer(this::giveWay)
                         .then(batchOf(queue.claimOrdinary(BATCH_SIZE)))
                         .delayUntil(batch -> Flux.fromIterable(batch).flatMap(sender::send))
                         .repeat(goOn)
                         .takeUntil(List::isEmpty))
                 .then();
+    }
+
+    /** A stop ends the pause: the port stays open until the relay has stopped, and meanwhile no urgent message is sent. */
+    private Mono<Void> giveWay() {
+        return load.isOverloaded() ? Mono.delay(GIVING_WAY).then().or(stopping.asMono()) : Mono.empty();
     }
 
     private static Mono<List<PendingMessage>> batchOf(Flux<PendingMessage> claim) {

@@ -46,7 +46,7 @@ public class TurnAdmission implements InboundLoad {
     private static final Duration SHORT_WAIT = Duration.ofMillis(100);
 
     /** Kept messages give way to those that can still get their reply in the call, but only so long, so that they never stand still. */
-    private static final Duration GIVING_WAY = Duration.ofSeconds(2);
+    private static final Duration GIVING_WAY = Duration.ofSeconds(5);
 
     /** Runs only the short tasks of a possible emergency. In the shared pool they could queue behind a disk write or an export. */
     private static final Scheduler FOR_DANGER = Schedulers.newBoundedElastic(

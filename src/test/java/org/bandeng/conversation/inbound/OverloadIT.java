@@ -68,7 +68,7 @@ class OverloadIT {
         });
     }
 
-    /** The others alone would take a minute, at one sender in two seconds. */
+    /** The others alone would take minutes, at one sender in each round. */
     @Test
     void theKeptAddressOfAFireDoesNotWaitForTheOtherKeptMessages() {
         TestResident caller = TestResident.of(program);

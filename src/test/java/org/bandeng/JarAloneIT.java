@@ -21,9 +21,11 @@ import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.util.FileSystemUtils;
 
 /** An office has nothing but the jar. */
+@Isolated("It times the stop of the jar")
 class JarAloneIT {
 
     private static final String BINARIES = "--bandeng.embedded.binaries=" + TestProgram.BINARIES;
@@ -44,7 +46,7 @@ class JarAloneIT {
 
             Path lighting = DialogFolder.at(first.resolve("dialogs")).path("lighting.yaml");
             Files.writeString(lighting, Files.readString(lighting).replace("是几号楼几单元", "灯在咱们哪个楼门"));
-            await().atMost(Duration.ofSeconds(90)).until(() -> server.console().contains("Published: lighting.yaml"));
+            await().until(() -> server.console().contains("Published: lighting.yaml"));
             run(first, 0, "backup", backup);
             stopsQuicklyDespiteOpenEventStreams(server, first.resolve("data"));
         }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +119,6 @@ class ReadmeTourIT {
         desk.fill("#reword textarea", told("灯在哪里？"));
         desk.press(told("写进草稿"));
         desk.press(told("发布"));
-        desk.waitUpTo(Duration.ofMinutes(1));
         desk.awaitWords("main", "已发布");
         phone.says(told("报修灯"));
         phone.awaitWords("#chat", "灯在哪里？");

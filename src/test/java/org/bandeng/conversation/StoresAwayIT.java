@@ -19,8 +19,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Redis or PostgreSQL fails at run time: residents get an accurate reply in time, and no report is lost. */
+@Isolated("The program has the timeouts of production")
 class StoresAwayIT {
 
     private static TestProgram program;

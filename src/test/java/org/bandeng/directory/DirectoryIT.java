@@ -8,7 +8,6 @@ import static org.bandeng.spreadsheet.Workbooks.sheet;
 import static org.bandeng.spreadsheet.Workbooks.xlsx;
 
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -301,9 +300,7 @@ class DirectoryIT {
         Document people = Jsoup.parse(clerk.get("/inbox/staff").body());
         clerk.submit(people, "/inbox/staff/%d/left".formatted(id), Map.of());
 
-        await("the login page")
-                .atMost(Duration.ofSeconds(15))
-                .until(() -> other.get("/inbox").statusCode() == 302);
+        await("the login page").until(() -> other.get("/inbox").statusCode() == 302);
         assertThat(other.logIn("laoqian", "a-long-password")
                         .headers()
                         .firstValue("location")

@@ -3,7 +3,6 @@ package org.bandeng.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +30,6 @@ import org.junit.jupiter.api.Test;
 /** Reports of the same problem are grouped into one issue for staff. */
 class HotIssuesIT {
 
-    private static final Duration SOON = Duration.ofSeconds(30);
-
     private final TestProgram program = TestEnvironment.program();
     private final FakeWeChat weChat = TestEnvironment.weChat();
     private final Clerk clerk = new Clerk(program);
@@ -49,7 +46,7 @@ class HotIssuesIT {
         TicketNumber second = register("9号楼2单元", "广场跳舞音响太吵了", "noise");
         TicketNumber dog = register("9号楼2单元", "隔壁的狗一直叫", "noise");
 
-        await().atMost(SOON).untilAsserted(() -> assertThat(same(first)).contains(second.toString()));
+        await().untilAsserted(() -> assertThat(same(first)).contains(second.toString()));
         assertThat(same(first)).doesNotContain(dog.toString());
         Document page = page("/inbox?view=hot");
         String issue = page.select(".issue:contains(" + first + ")").text();
@@ -60,8 +57,7 @@ class HotIssuesIT {
     void anIssueIsHiddenIfOneOfItsTicketsIsOutOfScope() {
         TicketNumber one = register("6号楼1单元", "工地半夜打桩吵得睡不着", "noise");
         TicketNumber other = register("6号楼2单元", "工地半夜打桩太吵睡不着", "noise");
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(issueOf(one)).isNotEmpty().isEqualTo(issueOf(other)));
+        await().untilAsserted(() -> assertThat(issueOf(one)).isNotEmpty().isEqualTo(issueOf(other)));
         Set<PlaceId> all = program.bean(TicketRepository.class)
                 .ofIssue(Long.parseLong(issueOf(one)), Instant.EPOCH, 100)
                 .map(Ticket::place)
@@ -84,7 +80,7 @@ class HotIssuesIT {
     void aCorrectedTicketJoinsSimilarTickets() throws Exception {
         TicketNumber one = register("8号楼1单元", "楼道里黑漆漆的灯不亮", "lighting");
         TicketNumber two = register("8号楼1单元", "楼道灯不亮黑漆漆的", "facilities");
-        await().atMost(SOON).untilAsserted(() -> assertThat(issueOf(two)).isNotEmpty());
+        await().untilAsserted(() -> assertThat(issueOf(two)).isNotEmpty());
         assertThat(same(two)).doesNotContain(one.toString());
 
         clerk.submit(
@@ -92,7 +88,7 @@ class HotIssuesIT {
                 "/inbox/tickets/%s/category".formatted(two),
                 Map.of("category", "lighting"));
 
-        await().atMost(SOON).untilAsserted(() -> assertThat(same(two)).contains(one.toString()));
+        await().untilAsserted(() -> assertThat(same(two)).contains(one.toString()));
         clerk.withdrawsCorrections();
     }
 
@@ -100,14 +96,14 @@ class HotIssuesIT {
     void theFirstTicketOfAGroupLeavesItWhenItsPlaceIsCorrected() throws Exception {
         TicketNumber founder = register("5号楼1单元", "健身器材坏了三天没人修", "facilities");
         TicketNumber other = register("5号楼1单元", "健身器材坏了没人修三天了", "facilities");
-        await().atMost(SOON).untilAsserted(() -> assertThat(same(founder)).contains(other.toString()));
+        await().untilAsserted(() -> assertThat(same(founder)).contains(other.toString()));
 
         clerk.submit(
                 page("/inbox/tickets/" + founder),
                 "/inbox/tickets/%s/place".formatted(founder),
                 Map.of("place", "幸福里东门", "name", ""));
 
-        await().atMost(SOON).untilAsserted(() -> assertThat(issueOf(founder)).isNotEmpty());
+        await().untilAsserted(() -> assertThat(issueOf(founder)).isNotEmpty());
         assertThat(same(other)).doesNotContain(founder.toString());
     }
 
@@ -116,7 +112,7 @@ class HotIssuesIT {
         TicketNumber here = register("7号楼1单元", "楼道灯坏了", "lighting");
         TicketNumber there = register("7号楼2单元", "楼道灯坏了", "lighting");
 
-        await().atMost(SOON).untilAsserted(() -> assertThat(issueOf(there)).isNotEmpty());
+        await().untilAsserted(() -> assertThat(issueOf(there)).isNotEmpty());
         assertThat(same(here)).doesNotContain(there.toString());
     }
 
@@ -124,14 +120,12 @@ class HotIssuesIT {
     void reportsWithoutAPlaceAreGroupedWithEachOther() {
         TicketNumber one = register("7号楼1单元", "物业费账目从来不公开", "property-mgmt");
         TicketNumber other = register("8号楼2单元", "物业费账目从来不公开", "property-mgmt");
-        await().atMost(SOON)
-                .until(() -> !issueOf(one).isEmpty() && !issueOf(other).isEmpty());
+        await().until(() -> !issueOf(one).isEmpty() && !issueOf(other).isEmpty());
 
         program.rows("update ticket set place_id = null, issue_id = null where number in (%s, %s) returning id"
                 .formatted(one, other));
 
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(issueOf(one)).isNotEmpty().isEqualTo(issueOf(other)));
+        await().untilAsserted(() -> assertThat(issueOf(one)).isNotEmpty().isEqualTo(issueOf(other)));
     }
 
     private TicketNumber register(String place, String words, String category) {

@@ -3,7 +3,6 @@ package org.bandeng.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.Map;
 import org.bandeng.publishing.DialogPublisher;
 import org.bandeng.publishing.PublishedDialogs;
@@ -25,8 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The bot learns from a clerk's correction until the clerk withdraws it. */
 class LearningIT {
-
-    private static final Duration LEARNING = Duration.ofSeconds(60);
 
     private final TestProgram program = TestEnvironment.program();
     private final FakeWeChat weChat = TestEnvironment.weChat();
@@ -101,9 +98,8 @@ class LearningIT {
         assertThat(page("/inbox/tickets/" + number).select(".panel-place").text())
                 .isEqualTo("幸福里5号楼1单元");
         weChat.awaitPush(auntLi.openId(), "地点改成了幸福里5号楼1单元");
-        await().atMost(LEARNING)
-                .untilAsserted(() ->
-                        assertThat(TestResident.of(program).says("老锅炉房的楼道灯不亮了")).doesNotContain("在哪里", "几号楼"));
+        await().untilAsserted(() ->
+                assertThat(TestResident.of(program).says("老锅炉房的楼道灯不亮了")).doesNotContain("在哪里", "几号楼"));
     }
 
     @Test
@@ -152,13 +148,12 @@ class LearningIT {
     }
 
     private void awaitCategory(String words, boolean elevator) {
-        await().atMost(LEARNING)
-                .until(() -> program.bean(PublishedDialogs.class)
-                                .release()
-                                .categoriesOf(words)
-                                .get(0)
-                                .equals("elevator")
-                        == elevator);
+        await().until(() -> program.bean(PublishedDialogs.class)
+                        .release()
+                        .categoriesOf(words)
+                        .get(0)
+                        .equals("elevator")
+                == elevator);
     }
 
     private Document page(String path) throws Exception {

@@ -17,10 +17,12 @@ import org.bandeng.support.TestProgram;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an account has opened ends with its rights. The changes are made in the database, as another instance makes them. */
+@Isolated("A stream must end within seconds")
 class RevokedAccessIT {
 
     private final TestProgram program = TestEnvironment.program();

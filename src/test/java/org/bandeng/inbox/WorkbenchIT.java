@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import org.bandeng.TownStories;
 import org.bandeng.support.Browser;
@@ -198,9 +197,7 @@ class WorkbenchIT extends TownStories {
                 "window.tones = 0; const start = OscillatorNode.prototype.start; OscillatorNode.prototype.start = function (at) { tones++; start.call(this, at); }");
         TestResident.of(program).says("6号楼2单元电梯困人了");
 
-        await("two rounds of six tones")
-                .atMost(Duration.ofSeconds(35))
-                .until(() -> (long) desk.script("return tones") > 6);
+        await("two rounds of six tones").until(() -> (long) desk.script("return tones") > 6);
         assertThat(desk.script("return document.title")).asString().startsWith("(1) ");
         desk.click("[data-reason=URGENT] button");
         desk.press("确定");

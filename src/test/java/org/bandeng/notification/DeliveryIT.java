@@ -11,7 +11,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.github.tomakehurst.wiremock.http.Fault;
 import java.io.ByteArrayInputStream;
-import java.time.Duration;
 import java.util.List;
 import javax.imageio.ImageIO;
 import org.assertj.core.api.Condition;
@@ -73,12 +72,10 @@ class DeliveryIT {
 
         weChat.works();
         // Without the default listener, only the relay's own timer finds the message.
-        await().conditionEvaluationListener(condition -> {})
-                .atMost(Duration.ofSeconds(30))
-                .until(() -> program.value(
-                                "select count(*) from delivery d join resident r on r.id = d.resident_id where d.status = 'pending' and r.open_id = '%s'"
-                                        .formatted(auntLi.openId()))
-                        .equals(0L));
+        await().conditionEvaluationListener(condition -> {}).until(() -> program.value(
+                        "select count(*) from delivery d join resident r on r.id = d.resident_id where d.status = 'pending' and r.open_id = '%s'"
+                                .formatted(auntLi.openId()))
+                .equals(0L));
         awaitDelivery("sent", null);
         weChat.awaitPush(auntLi.openId(), "已接单");
     }
@@ -410,7 +407,7 @@ class DeliveryIT {
 
     /** Waits until the resident's last push has the status and its problem text contains the reason. */
     private void awaitDelivery(String status, String reason) {
-        await(status + " " + reason).atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(program.rows(
+        await(status + " " + reason).untilAsserted(() -> assertThat(program.rows(
                         "select d.status, coalesce(d.problem, '') as problem from delivery d join resident r on r.id = d.resident_id"
                                 + " join message m on m.id = d.message_id"
                                 + " where r.open_id = '%s' and m.author <> 'bot' order by d.message_id desc limit 1"

@@ -20,11 +20,13 @@ import org.bandeng.wechat.ApiCircuitBreaker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An urgent message waits behind nothing. The clock stands still unless a test moves it, so no wait ends by itself. */
+@Isolated("An alarm races with sends that take 2.5 seconds")
 class UrgentDeliveryIT extends TownStories {
 
     private static final String SERVICE = "/cgi-bin/message/custom/send";

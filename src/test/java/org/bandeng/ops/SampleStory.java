@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -23,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.bandeng.ops.backup.SampleStores;
+import org.bandeng.support.Patience;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestResident;
 import org.jsoup.Jsoup;
@@ -102,7 +102,7 @@ public final class SampleStory {
     }
 
     private String awaitRows(String sql, List<String> wanted) {
-        await(sql).atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(stores.query(sql))
+        await(sql).atMost(Patience.LIMIT).untilAsserted(() -> assertThat(stores.query(sql))
                 .contains(wanted));
         return stores.query(sql);
     }

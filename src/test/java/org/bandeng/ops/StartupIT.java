@@ -80,8 +80,7 @@ class StartupIT {
 
     private static void awaitOutput(PackagedProgram program, String regex) {
         Pattern expected = Pattern.compile(regex, Pattern.DOTALL);
-        await().atMost(Duration.ofSeconds(90))
-                .pollInterval(Duration.ofMillis(20))
+        await().pollInterval(Duration.ofMillis(20))
                 .until(() -> !program.isRunning()
                         || expected.matcher(program.console()).find());
         assertThat(program.console()).containsPattern(expected);

@@ -107,7 +107,7 @@ class AccountKindsIT {
 
         assertThat(program.value("select score from survey where ticket_id = " + ticket(number, "id")))
                 .hasToString("5");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(program.rows(
+        await().untilAsserted(() -> assertThat(program.rows(
                         "select d.status, d.problem from delivery d join message m on m.id = d.message_id where d.status <> 'sent' and m.ticket_id = "
                                 + ticket(number, "id")))
                 .isEmpty());
@@ -131,8 +131,8 @@ class AccountKindsIT {
         Phone zhou = newPhone();
         TicketNumber number = TestResident.numberIn(says(zhou, "1号楼1单元楼道灯坏了"));
         wangFang.writesImportantly(number, "明早停水");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(page("/inbox/tickets/" + number))
-                .contains("不能主动发消息。您写的话先留着", "等居民下次说话时再发"));
+        await().untilAsserted(
+                        () -> assertThat(page("/inbox/tickets/" + number)).contains("不能主动发消息。您写的话先留着", "等居民下次说话时再发"));
         await().until(() -> openHomeVisits(zhou) == 1);
 
         assertThat(says(zhou, "查进度")).contains("您登记的事情", "王芳：明早停水");
@@ -151,8 +151,7 @@ class AccountKindsIT {
 
         wangFang.writes(number, "认证过期了");
 
-        await().atMost(PATIENCE)
-                .until(
+        await().until(
                         () -> "held"
                                 .equals(
                                         program.value(
@@ -165,7 +164,7 @@ class AccountKindsIT {
         play(AccountKind.UNVERIFIED_SERVICE);
         Phone zhou = newPhone();
         wangFang.writes(TestResident.numberIn(says(zhou, "6号楼1单元楼道灯坏了")), "认证下来了");
-        await().atMost(PATIENCE).until(() -> program.rows(
+        await().until(() -> program.rows(
                         "select 1 from delivery where status in ('pending', 'sending') and due_at <= now()")
                 .isEmpty());
 
@@ -308,7 +307,7 @@ class AccountKindsIT {
         browser.find("#kind option[value=UNVERIFIED_SUBSCRIPTION]").click();
         // The page reloads itself, which would cancel the way to the next one.
         browser.find("#kind option[value=UNVERIFIED_SUBSCRIPTION][selected]");
-        await().atMost(PATIENCE).until(() -> program.bean(AccountRights.class).onlyReplies());
+        await().until(() -> program.bean(AccountRights.class).onlyReplies());
         browser.go(program.address() + "/r/me").awaitWords("main", "我的记录");
         browser.photograph("portal-login-phone");
 
@@ -359,7 +358,7 @@ class AccountKindsIT {
                     .filter(line -> line.text().contains(words))
                     .findFirst();
         };
-        return await(words).atMost(PATIENCE).until(found, Optional::isPresent).orElseThrow();
+        return await(words).until(found, Optional::isPresent).orElseThrow();
     }
 
     private static InboundMessage text(Phone phone, String words) {

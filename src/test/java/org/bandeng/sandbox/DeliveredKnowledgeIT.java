@@ -2,7 +2,6 @@ package org.bandeng.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bandeng.sandbox.SandboxChats.PATIENCE;
 import static org.bandeng.sandbox.SandboxChats.hears;
 
 import java.util.Set;
@@ -109,17 +108,15 @@ class DeliveredKnowledgeIT extends LampStories {
         reports(AccountKind.VERIFIED_SERVICE);
         program.bean(Faults.class).set(Set.of(Fault.BUSY));
         announces("今晚消杀");
-        await().atMost(PATIENCE)
-                .until(() -> program.rows("select 1 from broadcast").isEmpty());
+        await().until(() -> program.rows("select 1 from broadcast").isEmpty());
         settles();
 
         program.rows("update delivery set expires_at = due_at - interval '1 hour' where unasked");
         program.bean(Faults.class).set(Set.of());
         wangFang.writes(number, "师傅下午过去");
 
-        await().atMost(PATIENCE)
-                .until(() -> program.rows("select 1 from delivery where unasked and status in ('pending', 'sending')")
-                        .isEmpty());
+        await().until(() -> program.rows("select 1 from delivery where unasked and status in ('pending', 'sending')")
+                .isEmpty());
         assertThat(hears(zhou, "师傅下午过去")).doesNotContain("今晚消杀");
     }
 

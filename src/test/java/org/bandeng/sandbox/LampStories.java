@@ -1,7 +1,6 @@
 package org.bandeng.sandbox;
 
 import static org.awaitility.Awaitility.await;
-import static org.bandeng.sandbox.SandboxChats.PATIENCE;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -99,7 +98,7 @@ abstract class LampStories {
 
     /** Waits until the relay has tried every message that does not wait behind another. */
     void settles() {
-        await().atMost(PATIENCE).until(() -> program.rows("""
+        await().until(() -> program.rows("""
                 select 1 from delivery d where status = 'sending' or status = 'pending' and not exists (
                     select 1 from delivery where resident_id = d.resident_id and status = 'pending' and problem is not null)""").isEmpty());
     }

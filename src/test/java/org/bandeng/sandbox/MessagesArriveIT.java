@@ -2,7 +2,6 @@ package org.bandeng.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.bandeng.sandbox.SandboxChats.PATIENCE;
 import static org.bandeng.sandbox.SandboxChats.hears;
 
 import java.net.URI;
@@ -58,8 +57,7 @@ class MessagesArriveIT extends LampStories {
                     .send(List.of(resident), Notice.of("outage-over"))
                     .block();
         }
-        await().atMost(PATIENCE)
-                .until(() -> program.rows("select 1 from broadcast").isEmpty());
+        await().until(() -> program.rows("select 1 from broadcast").isEmpty());
         settles();
         wangFang.does(TicketAction.ACCEPT, number, "");
         settles();
@@ -89,7 +87,7 @@ class MessagesArriveIT extends LampStories {
         reports(AccountKind.VERIFIED_SERVICE);
         program.bean(Faults.class).set(Set.of(Fault.ADDRESS_NOT_LISTED, Fault.TOKENS_REFUSED));
         wangFang.writes(number, "师傅下午过去");
-        await().atMost(PATIENCE).until(() -> program.bean(AccountRights.class).isRefused());
+        await().until(() -> program.bean(AccountRights.class).isRefused());
         settles();
 
         assertThat(page("/inbox")).contains("40164", "API IP 白名单");
@@ -117,8 +115,7 @@ class MessagesArriveIT extends LampStories {
 
         assertThat(chats.says(zhou, stop)).contains("不再发给您", "您自己报的事", "恢复通知");
         announces("周六义诊");
-        await().atMost(PATIENCE)
-                .until(() -> program.rows("select 1 from broadcast").isEmpty());
+        await().until(() -> program.rows("select 1 from broadcast").isEmpty());
         wangFang.writes(number, "师傅下午过去");
 
         assertThat(hears(zhou, "师傅下午过去")).doesNotContain("周六义诊");

@@ -3,7 +3,6 @@ package org.bandeng.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bandeng.crypto.RandomCodes;
@@ -12,8 +11,6 @@ import org.bandeng.support.TestTime;
 
 /** Writes and reads on the sandbox's phones. */
 record SandboxChats(TestProgram program) {
-
-    static final Duration PATIENCE = Duration.ofSeconds(20);
 
     Phone newPhone() {
         Phone phone = program.bean(Phones.class)
@@ -35,7 +32,7 @@ record SandboxChats(TestProgram program) {
 
     /** Returns all that the phone shows, once that has these words. */
     static String hears(Phone phone, String words) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(shown(phone, 0)).contains(words));
+        await().untilAsserted(() -> assertThat(shown(phone, 0)).contains(words));
         return shown(phone, 0);
     }
 

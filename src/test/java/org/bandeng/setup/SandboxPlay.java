@@ -2,7 +2,6 @@ package org.bandeng.setup;
 
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.LinkCodes;
@@ -27,8 +26,8 @@ final class SandboxPlay {
                 .attr("hx-headers")
                 .split("\"", -1)[3];
         phone.post("/simulator/messages", Map.of("text", words, "_csrf", token));
-        return await().atMost(Duration.ofSeconds(30))
-                .until(() -> Jsoup.parse(phone.get("/simulator/chat").body()).text(), chat -> chat.contains(expected));
+        return await().until(
+                        () -> Jsoup.parse(phone.get("/simulator/chat").body()).text(), chat -> chat.contains(expected));
     }
 
     /** Leaves a ticket, a proposal, door codes, staff on simulated phones and an account for one demo building. */

@@ -9,7 +9,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.bandeng.BandengCommand;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.Browser;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.Test;
 class DialogsTourIT {
 
     private static final Path FOLDER = Path.of(TestEnvironment.sandbox().property("bandeng.dialogs.path"));
-    private static final Duration SOON = Duration.ofSeconds(30);
 
     private static TestProgram program;
 
@@ -98,7 +96,6 @@ class DialogsTourIT {
             desk.find("#publish:enabled");
             assertThat(Files.readString(FOLDER.resolve("parking.yaml"))).isEqualTo(before);
 
-            desk.waitUpTo(SOON.multipliedBy(2));
             writes(desk, before.replace(asked, willAsk));
             desk.press("拿真实对话试");
             desk.awaitWords("#replay", willAsk);
@@ -144,19 +141,18 @@ class DialogsTourIT {
         Path file = FOLDER.resolve("pets.yaml");
         String before = Files.readString(file);
         Files.writeString(file, before + "  - end:\n  - say: 再见\n");
-        await().atMost(SOON).until(() -> dialogs.refused() != null);
+        await().until(() -> dialogs.refused() != null);
         assertThat(dialogs.refused().problems()).singleElement().satisfies(problem -> assertThat(problem.message())
                 .contains("never reached"));
         assertThat(dialogs.release().texts()).containsEntry("pets.yaml", before);
 
         Files.writeString(file, before.replace("title: ", "title: 家养"));
-        await().atMost(SOON).until(() -> dialogs.refused() == null);
+        await().until(() -> dialogs.refused() == null);
         assertThat(dialogs.scripts().named("pets").orElseThrow().title()).startsWith("家养");
 
         Files.writeString(file, before);
-        await().atMost(SOON)
-                .until(() ->
-                        !dialogs.scripts().named("pets").orElseThrow().title().startsWith("家养"));
+        await().until(() ->
+                !dialogs.scripts().named("pets").orElseThrow().title().startsWith("家养"));
     }
 
     @Test
@@ -167,7 +163,7 @@ class DialogsTourIT {
         try (TestProgram first = TestProgram.start(data, place)) {
             PublishedDialogs dialogs = first.bean(PublishedDialogs.class);
             Files.writeString(folder.resolve("pets.yaml"), "dialog: pets\n");
-            await().atMost(SOON).until(() -> dialogs.refused() != null);
+            await().until(() -> dialogs.refused() != null);
         }
 
         // The first release ignored a store's password without its address, so existing data must open with one too.
@@ -190,8 +186,7 @@ class DialogsTourIT {
             desk.awaitWords("#report", "这些话归这份脚本");
 
             desk.type("#said", "东门的快递柜有点毛病\n");
-            await("the draft is learned").atMost(SOON.multipliedBy(2)).until(() -> desk.text("#turns")
-                    .contains("是什么情况"));
+            await("the draft is learned").until(() -> desk.text("#turns").contains("是什么情况"));
             assertThat(desk.text("#turns")).doesNotContain("不是这份脚本");
             desk.type("#said", "裂了\n");
             assertThat(desk.awaitWords("#turns", "登记好了")).contains("ticket: open", "有破损");
@@ -237,7 +232,6 @@ class DialogsTourIT {
     @Test
     void aSecretaryChangesAScriptWithTheForms() throws IOException {
         try (Browser desk = Browser.open(Browser.DESKTOP)) {
-            desk.waitUpTo(SOON.multipliedBy(2));
             desk.go(program.address() + "/inbox/dialogs").logIn("admin");
             desk.awaitWords("main", "居民反映的事");
             photographBothWidths(desk, "script-groups");
@@ -282,7 +276,6 @@ class DialogsTourIT {
     @Test
     void publishingTakesTheEditOfAFormAlong() throws IOException {
         try (Browser desk = Browser.open(Browser.DESKTOP)) {
-            desk.waitUpTo(SOON.multipliedBy(2));
             desk.go(program.address() + "/inbox/dialogs/praise.yaml").logIn("admin");
             desk.find(".CodeMirror");
             desk.press("改一句话");

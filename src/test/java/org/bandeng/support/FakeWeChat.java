@@ -20,7 +20,6 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -40,7 +39,6 @@ public final class FakeWeChat implements AutoCloseable {
     private static final String SUBSCRIBE = "/cgi-bin/message/subscribe/bizsend";
     private static final String OK = """
             {"errcode":0,"errmsg":"ok"}""";
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final int DEFAULT_PRIORITY = 100;
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -87,8 +85,8 @@ public final class FakeWeChat implements AutoCloseable {
     }
 
     /**
-     * Clears the recorded requests and restores the default responses. These are never removed, because a message of the
-     * previous test may still be on its way.
+     * Clears the recorded requests and restores the default responses. These are never removed, because a message may be
+     * on its way.
      */
     public void works() {
         server.getStubMappings().stream()
@@ -145,7 +143,7 @@ public final class FakeWeChat implements AutoCloseable {
 
     /** Waits for a push that contains the words, and returns its whole body. */
     public JsonNode awaitPush(String openId, String words) {
-        await("a push to " + openId + " with " + words).atMost(PATIENCE).until(() -> pushesTo(openId).stream()
+        await("a push to " + openId + " with " + words).atMost(Patience.LIMIT).until(() -> pushesTo(openId).stream()
                 .anyMatch(text -> text.contains(words)));
         return requests(openId)
                 .filter(body -> text(body).contains(words))

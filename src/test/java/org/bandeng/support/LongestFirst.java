@@ -12,14 +12,8 @@ import org.junit.jupiter.api.ClassOrdererContext;
 /** Begins with what takes longest, so that nothing runs alone at the end. The order matters only for the time. */
 public final class LongestFirst implements ClassOrderer {
 
-    private static final Set<String> LONGEST = Set.of(
-            "EmergencyOutageIT",
-            "JarAloneIT",
-            "EarlierReleasesIT",
-            "SimulatedMonthIT",
-            "PagesIT",
-            "DialogsTourIT",
-            "EmergencyCardsTest");
+    private static final Set<String> LONGEST =
+            Set.of("EarlierReleasesIT", "SimulatedMonthIT", "PagesIT", "DialogsTourIT", "EmergencyCardsTest");
 
     @Override
     public void orderClasses(ClassOrdererContext context) {

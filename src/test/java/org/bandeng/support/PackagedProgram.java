@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +17,6 @@ import java.util.regex.Pattern;
 public final class PackagedProgram implements AutoCloseable {
 
     private static final Pattern ADDRESS = Pattern.compile("Staff inbox\\s+(http://localhost:[0-9]+)/inbox");
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -108,7 +106,7 @@ public final class PackagedProgram implements AutoCloseable {
     /** Waits until the application is ready and returns its URL. */
     public String address() {
         await("the program")
-                .atMost(PATIENCE)
+                .atMost(Patience.LIMIT)
                 .until(() -> !process.isAlive() || ADDRESS.matcher(console()).find());
         Matcher address = ADDRESS.matcher(console());
         if (!address.find()) {
@@ -133,7 +131,7 @@ public final class PackagedProgram implements AutoCloseable {
     /** Waits until it has ended by itself, and returns its exit code. */
     public int ended() {
         try {
-            if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!process.waitFor(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
                 throw new AssertionError("The program still runs:\n" + console());
             }
             return process.exitValue();

@@ -100,7 +100,7 @@ public final class Staff {
             await("the result")
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(20))
-                    .atMost(Duration.ofSeconds(30))
+                    .atMost(Patience.LIMIT)
                     .until(() -> program.rows(untried).isEmpty());
         }
     }

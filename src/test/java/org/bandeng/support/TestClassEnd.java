@@ -2,7 +2,6 @@ package org.bandeng.support;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -13,11 +12,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class TestClassEnd implements AfterAllCallback {
 
     private static final ThreadLocal<Deque<Runnable>> ACTIONS = ThreadLocal.withInitial(ArrayDeque::new);
-
-    static {
-        // Otherwise an exception on any thread of the JVM would fail whichever test is waiting.
-        Awaitility.doNotCatchUncaughtExceptionsByDefault();
-    }
 
     static void add(Runnable action) {
         ACTIONS.get().push(action);

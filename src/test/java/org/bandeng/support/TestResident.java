@@ -8,7 +8,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,7 +27,7 @@ public final class TestResident {
     private static final AtomicLong MSG_ID = new AtomicLong(System.currentTimeMillis() * 1_000_000);
     private static final Pattern NUMBER = Pattern.compile("编号 ([0-9]+)");
     private static final HttpClient HTTP =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+            HttpClient.newBuilder().connectTimeout(Patience.LIMIT).build();
 
     private final String address;
     private final String openId;
@@ -160,7 +159,7 @@ public final class TestResident {
     private HttpRequest request(String body) {
         return HttpRequest.newBuilder(URI.create(address + path()))
                 .header("Content-Type", "text/xml")
-                .timeout(Duration.ofSeconds(40))
+                .timeout(Patience.LIMIT)
                 .POST(HttpRequest.BodyPublishers.ofString(body, StandardCharsets.UTF_8))
                 .build();
     }

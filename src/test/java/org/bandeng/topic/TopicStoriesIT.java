@@ -348,7 +348,7 @@ class TopicStoriesIT extends TownStories {
         List<TicketNumber> reports = Stream.of("1号楼1单元门口垃圾没人清", "1号楼1单元门口的垃圾好几天没人清", "1号楼1单元门口垃圾没人清，臭死了")
                 .map(words -> TestResident.of(program).reports(words))
                 .toList();
-        await("the proposal").atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
+        await("the proposal").untilAsserted(() -> {
             program.bean(TopicSuggestionJob.class).suggest().block();
             assertThat(program.rows("select 1 from topic join topic_report on topic_id = id where status = 'proposed'"))
                     .hasSize(3);

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import org.bandeng.community.OpenId;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Patience;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterEach;
@@ -160,6 +161,6 @@ class TokenContractIT {
         Flux.range(0, CALLERS)
                 .flatMap(caller -> instances.get(caller % 2).typing(SOMEBODY), CALLERS)
                 .then()
-                .block(Duration.ofSeconds(30));
+                .block(Patience.LIMIT);
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import org.bandeng.support.Patience;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,8 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Unauthorized and oversized uploads are refused before they are read. */
 class UploadFilterIT {
-
-    private static final int PATIENCE_MILLIS = 10_000;
 
     private final TestProgram program = TestEnvironment.program();
 
@@ -30,7 +29,7 @@ class UploadFilterIT {
     })
     void anUploadIsRefusedBeforeItsBodyIsRead(String path, long length, int status) throws IOException {
         try (Socket socket = new Socket("localhost", program.port())) {
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.setSoTimeout((int) Patience.LIMIT.toMillis());
             socket.getOutputStream().write("""
                             POST %s HTTP/1.1\r
                             Host: localhost\r

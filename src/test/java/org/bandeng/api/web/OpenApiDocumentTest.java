@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.api.EventResource;
@@ -16,6 +15,7 @@ import org.bandeng.api.TicketResource;
 import org.bandeng.api.rest.NoticeResource;
 import org.bandeng.api.rest.Page;
 import org.bandeng.api.rest.PlaceResource;
+import org.bandeng.support.Patience;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -61,7 +61,7 @@ class OpenApiDocumentTest {
         springdoc().run(context -> {
             ObjectNode document = (ObjectNode) JSON.readTree(WebTestClient.bindToApplicationContext(context)
                     .configureClient()
-                    .responseTimeout(Duration.ofMinutes(1))
+                    .responseTimeout(Patience.LIMIT)
                     .build()
                     .get()
                     .uri("/v3/api-docs")

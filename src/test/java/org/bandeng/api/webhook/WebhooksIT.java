@@ -15,11 +15,9 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.core.ConditionFactory;
 import org.bandeng.api.ApiClient;
 import org.bandeng.community.settings.StoredSettings;
 import org.bandeng.crypto.Encryption;
@@ -98,16 +96,14 @@ class WebhooksIT {
         RECEIVER.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(503)));
 
         String number = opens("facilities", "7号楼", "长椅断了");
-        patiently()
-                .until(() -> !program.rows("select 1 from webhook_delivery where result = '503' and number = " + number)
-                        .isEmpty());
+        await().until(() -> !program.rows("select 1 from webhook_delivery where result = '503' and number = " + number)
+                .isEmpty());
         String log = admin.get("/inbox/api").body();
         assertThat(log).contains("HTTP 503", "还没送到").doesNotContain("theirs", "whsec_");
         RECEIVER.stubFor(post(anyUrl()).willReturn(ok()));
         admin.submit(Jsoup.parse(log), "/inbox/api/webhooks/retry", Map.of());
 
-        List<LoggedRequest> calls = patiently()
-                .until(
+        List<LoggedRequest> calls = await().until(
                         () -> about(number),
                         all -> !all.isEmpty()
                                 && all.get(all.size() - 1).getBodyAsString().contains("ticket.dispatch"));
@@ -133,7 +129,7 @@ class WebhooksIT {
         String elsewhere = opens("facilities", "6号楼", "长椅断了");
         String masked = opens("facilities", "7号楼", "长椅断了，请打13800138000");
 
-        patiently().until(() -> about(masked).size() >= 2);
+        await().until(() -> about(masked).size() >= 2);
         assertThat(about(elsewhere)).isEmpty();
         assertThat(about(masked).get(0).getBodyAsString()).contains("长椅").doesNotContain("13800138000");
     }
@@ -162,7 +158,7 @@ class WebhooksIT {
 
         String number = opens("pets", "7号楼1单元302", "大刘家的狗咬人");
 
-        patiently().until(() -> about(number).size() >= 2);
+        await().until(() -> about(number).size() >= 2);
         assertThat(about(number)).allSatisfy(call -> assertThat(call.getBodyAsString())
                 .contains("\"confidential\":true")
                 .doesNotContain("大刘", "单元302"));
@@ -175,7 +171,7 @@ class WebhooksIT {
 
         program.rows("update resident set erase_at = now() where id = %s returning id".formatted(reporter));
 
-        patiently().until(() -> program.value("select erased_at is not null from resident where id = " + reporter)
+        await().until(() -> program.value("select erased_at is not null from resident where id = " + reporter)
                 .equals(true));
         assertThat(program.bean(WebhookRelay.class)
                         .message(TicketVisibility.ALL, number, 1)
@@ -225,11 +221,6 @@ class WebhooksIT {
         WebhookOutbox withoutDatabase = new WebhookOutbox(null, webhooks, TestTime.CLOCK);
 
         assertThat(withoutDatabase.onEvent(null, null)).isSameAs(Mono.empty());
-    }
-
-    /** A second instance may take a delivery before it knows the setting, which costs one retry. */
-    private static ConditionFactory patiently() {
-        return await().atMost(Duration.ofSeconds(40));
     }
 
     private Webhook add(ApiClient owner, String host) {

@@ -31,10 +31,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each store is killed and stalled while emergencies arrive. Every one gets its advice, its ticket and its alert. */
+@Isolated("The program has the timeouts of production")
 class EmergencyOutageIT {
 
     private static final Duration RECOVERY = Duration.ofSeconds(90);

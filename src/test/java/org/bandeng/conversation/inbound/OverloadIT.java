@@ -19,8 +19,10 @@ import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.wechat.webhook.CallSpool;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** While as many turns are in progress as the program allows, ordinary messages wait on disk and emergencies do not. */
+@Isolated("It counts what the program finishes in real time")
 class OverloadIT {
 
     private static final int CROWD = 30;
@@ -41,14 +43,12 @@ class OverloadIT {
             assertThat(trapped.says("9号楼1单元电梯困人了")).contains("编号").doesNotContain("存下");
             assertThat(earlier.says("8号楼2单元")).contains("8号楼2单元").doesNotContain("存下");
 
-            await().atMost(Duration.ofSeconds(30))
-                    .untilAsserted(() -> assertThat(new ResidentTickets(program, reporter).each("place_text"))
-                            .singleElement()
-                            .asString()
-                            .contains("11号楼2单元601"));
+            await().untilAsserted(() -> assertThat(new ResidentTickets(program, reporter).each("place_text"))
+                    .singleElement()
+                    .asString()
+                    .contains("11号楼2单元601"));
         });
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(reporter.says("查进度")).contains("11号楼2单元"));
+        await().untilAsserted(() -> assertThat(reporter.says("查进度")).contains("11号楼2单元"));
         assertThat(refused.says("你好")).isNotEmpty().doesNotContain("存下");
     }
 
@@ -104,8 +104,7 @@ class OverloadIT {
         Overload.during(stopping, () -> {
             try (stopping) {
                 keepGreetings(stopping);
-                await().atMost(Duration.ofSeconds(30))
-                        .until(() -> spool.list().block().size() < CROWD);
+                await().until(() -> spool.list().block().size() < CROWD);
                 kept.set(spool.list().block().size());
             }
         });

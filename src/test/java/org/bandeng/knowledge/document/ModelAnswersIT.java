@@ -41,11 +41,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Dimension;
 
 /** A language model answers residents from the documents, and writes drafts and summaries for staff. */
+@Isolated("The model has five seconds to answer")
 class ModelAnswersIT {
 
     private static final WireMockServer MODEL =

@@ -13,6 +13,7 @@ import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import java.time.Duration;
 import org.bandeng.data.outside.CallResult;
 import org.bandeng.media.speech.SpeechRecognizer.Audio;
+import org.bandeng.support.Patience;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,7 +139,7 @@ class SpeechRecognizerTest {
     private static CallResult recognize(SpeechProvider provider, String key, String hints) {
         return provider.recognizer(properties(SERVICE.url(), provider, key), WebClient.builder())
                 .recognize(AUDIO, hints)
-                .block(Duration.ofSeconds(30));
+                .block(Patience.LIMIT);
     }
 
     private static SpeechProperties properties(String url, SpeechProvider provider, String key) {

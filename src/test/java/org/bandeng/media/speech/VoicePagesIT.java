@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Browser;
@@ -92,7 +91,7 @@ class VoicePagesIT {
 
     private static void sendRecording(Browser browser, String shown) {
         ((WebElement) browser.script("return document.getElementById('recording')")).sendKeys(RECORDING.toString());
-        await().atMost(Duration.ofSeconds(30)).until(() -> !SERVICE.requests().isEmpty());
+        await().until(() -> !SERVICE.requests().isEmpty());
         browser.awaitWords("#chat", shown);
     }
 }

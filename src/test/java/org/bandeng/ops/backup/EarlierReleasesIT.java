@@ -248,7 +248,6 @@ public class EarlierReleasesIT {
             browser.go(program.address() + "/inbox/dialogs/updates").awaitWords(".conflict ins", "眼下没有");
             browser.photograph("update-conflicts");
             // Every dialog can be left through this script, so all of them are checked again.
-            browser.waitUpTo(Duration.ofMinutes(2));
             browser.click(".conflict button[name=replace]");
             browser.awaitWords(".conflict h2", "emergency.yaml");
         }

@@ -26,8 +26,10 @@ import org.bandeng.support.TestProgram;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A master of a real cluster freezes. It has only the slot of the login counters, so the sessions are on the other. */
+@Isolated("The nodes and the program judge a failure by real timeouts")
 class RedisClusterIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

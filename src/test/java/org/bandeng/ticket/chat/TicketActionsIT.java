@@ -84,7 +84,7 @@ class TicketActionsIT extends TownStories {
 
         clock.goOn(Duration.ofHours(2));
 
-        await().atMost(Duration.ofSeconds(20)).until(() -> ticket(number).level() == Level.COMMUNITY);
+        await().until(() -> ticket(number).level() == Level.COMMUNITY);
         assertThat(does(auntLi, new DialogAction.FindTicket(number.toString())))
                 .containsEntry("ticket.late", "true")
                 .containsEntry("ticket.fresh", "false")

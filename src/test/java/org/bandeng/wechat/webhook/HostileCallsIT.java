@@ -18,10 +18,12 @@ import org.bandeng.support.TestResident;
 import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.reactive.TransactionalOperator;
 
 /** Messages that are made to do harm: the program goes on serving everybody else. */
+@Isolated("It times a call")
 class HostileCallsIT {
 
     /** The longest acceptable wait for a chat reply. */

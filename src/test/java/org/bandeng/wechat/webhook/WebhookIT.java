@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Patience;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -40,6 +42,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The webhook's responses to valid and invalid requests. */
+@Isolated("Each sample must be answered in five seconds")
 class WebhookIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -178,7 +181,7 @@ class WebhookIT {
                                 uri(signed(TestResident.TOKEN, TestTime.now())).getRawQuery(),
                                 program.bean(WeChatProperties.class).maxBody().toBytes() + 1);
         try (Socket socket = new Socket("localhost", program.port())) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout((int) Patience.LIMIT.toMillis());
             socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
 
             List<String> answer = new BufferedReader(

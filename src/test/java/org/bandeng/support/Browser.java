@@ -33,7 +33,6 @@ public final class Browser implements AutoCloseable {
     public static final Dimension DESKTOP = new Dimension(1280, 900);
     public static final Dimension PHONE = new Dimension(390, 844);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
     private static final Path SCREENS = Path.of("target", "screens");
 
@@ -46,21 +45,35 @@ public final class Browser implements AutoCloseable {
             const hasSize = element => element.offsetWidth * element.offsetHeight !== 0 || [...element.children].some(hasSize);
             const isVisible = element => element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
             const isShown = element => element.matches('option') ? isShown(element.closest('select')) : isVisible(element) && hasSize(element);
+            const clickAndNoteNavigation = element => {
+                window.leaving = false;
+                navigation.onnavigate = event => { window.leaving ||= !event.destination.sameDocument && event.downloadRequest === null; };
+                // A form begins its navigation only after this script has ended.
+                let submit;
+                addEventListener('submit', event => { submit = event; }, { capture: true, once: true });
+                element.click();
+                window.leaving ||= !!submit && !submit.defaultPrevented && !submit.target.matches('[method=dialog], [target]');
+            };
             const clickUnlessCovered = element => {
                 if (!element) { return false; }
                 element.scrollIntoView({ block: 'center', behavior: 'instant' });
                 const box = element.getBoundingClientRect();
                 const top = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
                 if (!top || !(element.contains(top) || top.contains(element)) || element.disabled) { return false; }
-                element.click();
+                clickAndNoteNavigation(element);
                 return true;
             };
             """;
 
+    /** Returns null if there is no such element. The driver's own way takes a call for each, and walks them in a script. */
+    private static final String TEXT = """
+            const lines = element => (element.innerText ?? element.textContent).split('\\n').map(line => line.replace(/[ \\t\\u00a0]+/g, ' ').trim());
+            const texts = all(arguments[0]).map(each => isVisible(each) ? lines(each).filter(line => line).join('\\n') : '');
+            return texts.length ? texts.join('\\n') : null;""";
+
     private final ChromeDriver driver;
     private final Set<String> origins = new HashSet<>();
     private boolean closed;
-    private Duration patience = PATIENCE;
 
     private Browser(ChromeDriver driver) {
         this.driver = driver;
@@ -90,7 +103,7 @@ public final class Browser implements AutoCloseable {
     /** Polls more often than the default of 500 ms, which would slow down the tests. */
     private WebDriverWait waiting() {
         Instant begin = Instant.now();
-        return new WebDriverWait(driver, patience, BETWEEN_LOOKS, Clock.systemUTC(), pause -> {
+        return new WebDriverWait(driver, Patience.LIMIT, BETWEEN_LOOKS, Clock.systemUTC(), pause -> {
             JobsOnDemand.testHasWaited(Duration.between(begin, Instant.now()));
             Sleeper.SYSTEM_SLEEPER.sleep(pause);
         });
@@ -128,6 +141,12 @@ public final class Browser implements AutoCloseable {
         }
     }
 
+    /** Keeps later pages from refreshing by their own timers, which would hide a missing live update. */
+    public Browser withoutPolling() {
+        driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", "setInterval = () => 0"));
+        return this;
+    }
+
     public String address() {
         return driver.getCurrentUrl();
     }
@@ -145,14 +164,17 @@ public final class Browser implements AutoCloseable {
                 .until(any -> driver.executeScript(HELPERS + script, argument));
     }
 
-    /** Waits longer from now on, for a page that has much to do. */
-    public void waitUpTo(Duration longest) {
-        patience = longest;
+    /** Runs the script until it has clicked, and then waits for the next page or for htmx to put in its answer. */
+    private void awaitClick(String script, String argument) {
+        awaitScript(script, argument);
+        awaitScript(
+                "return !window.leaving && document.readyState === 'complete' && !all('.htmx-request, .htmx-swapping, .htmx-settling').length",
+                "the answer to the click on " + argument);
     }
 
     /** Waits until the element is there, and clicks it; again if the page replaced it meanwhile. */
     public void click(String css) {
-        awaitScript("return clickUnlessCovered(all(arguments[0])[0])", css);
+        awaitClick("return clickUnlessCovered(all(arguments[0])[0])", css);
     }
 
     /** Types into the field; again if the page replaced it meanwhile. */
@@ -170,14 +192,14 @@ public final class Browser implements AutoCloseable {
 
     /** Waits for a button with this caption and presses it. */
     public void press(String caption) {
-        awaitScript("""
+        awaitClick("""
                 const hasCaption = button => button.textContent.replace(/[ \\t\\r\\n]+/g, ' ').trim() === arguments[0];
                 return clickUnlessCovered(all('button, summary').filter(hasCaption).findLast(isShown));""", caption);
     }
 
     /** Presses the button in the innermost row that has these words. */
     public void pressBeside(String words, String caption) {
-        awaitScript("""
+        awaitClick("""
                 const buttons = all('button').filter(button => button.textContent.trim() === '%s' && isShown(button));
                 const rowOf = at => buttons.some(other => other !== at && at.parentElement.contains(other) && !at.contains(other)) ? at : rowOf(at.parentElement);
                 return clickUnlessCovered(buttons.find(button => rowOf(button).textContent.includes(arguments[0])));""".formatted(caption), words);
@@ -185,19 +207,18 @@ public final class Browser implements AutoCloseable {
 
     /** Follows the first link that begins with these words, and waits for its page. */
     public void follow(String words) {
-        script("window.left = true");
-        awaitScript(
+        awaitClick(
                 "return clickUnlessCovered(all('a').filter(isShown).find(link => link.textContent.trim().startsWith(arguments[0])))",
                 words);
-        awaitScript("return !window.left && document.readyState === 'complete'", words);
     }
 
     /** Waits until the element contains the text. */
     public String awaitWords(String css, String words) {
         return waiting()
-                .withMessage(() -> "\"%s\" in %s; there is: %s".formatted(words, css, text(css)))
+                .withMessage(() ->
+                        "\"%s\" in %s; there is: %s".formatted(words, css, driver.executeScript(HELPERS + TEXT, css)))
                 .ignoring(WebDriverException.class)
-                .until(any -> Optional.of(text(css))
+                .until(any -> Optional.ofNullable((String) driver.executeScript(HELPERS + TEXT, css))
                         .filter(text -> text.contains(words))
                         .orElse(null));
     }
@@ -217,16 +238,9 @@ public final class Browser implements AutoCloseable {
                         css));
     }
 
-    /** Returns the visible text of the elements. The driver's own way takes a call for each, and walks them in a script. */
+    /** Waits until there is such an element, and returns the visible text of all. So a missing page never passes for an empty one. */
     public String text(String css) {
-        try {
-            return String.valueOf(driver.executeScript(HELPERS + """
-                    const lines = element => (element.innerText ?? element.textContent).split('\\n').map(line => line.replace(/[ \\t\\u00a0]+/g, ' ').trim());
-                    return all(arguments[0]).map(each => isVisible(each) ? lines(each).filter(line => line).join('\\n') : '').join('\\n');""", css));
-        } catch (WebDriverException e) {
-            // The page is being replaced. The driver reports this with various exceptions.
-            return "";
-        }
+        return (String) awaitScript(TEXT, css);
     }
 
     public Object script(String script, Object... arguments) {

@@ -1,8 +1,16 @@
 package org.bandeng.support;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.okForContentType;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /** The tests of pages expect no findings, so they would not notice a check that finds nothing. */
 class BrowserIT {
@@ -40,6 +48,36 @@ class BrowserIT {
 
             assertThat(browser.overflow()).isZero();
             assertThat(browser.resize(Browser.PHONE).overflow()).isGreaterThan(100);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "form button", "[hx-get]"})
+    void aClickWaitsForItsSlowAnswer(String clicked) throws IOException {
+        FakeWeChat server = TestEnvironment.weChat();
+        String htmx = new PathMatchingResourcePatternResolver()
+                .getResources("classpath*:META-INF/resources/webjars/htmx.org/*/dist/htmx.min.js")[0]
+                        .getContentAsString(StandardCharsets.UTF_8);
+        server.on(get("/htmx.js").willReturn(okForContentType("text/javascript", htmx)));
+        server.on(get("/page").willReturn(okForContentType("text/html", """
+                <script src=/htmx.js></script><a href=/slow>link</a><form action=/slow><button>form</button></form>
+                <button hx-get=/slow>htmx</button>""")));
+        server.on(get(urlPathEqualTo("/slow"))
+                .willReturn(okForContentType("text/html", "arrived").withFixedDelay(500)));
+
+        try (Browser browser = Browser.open(Browser.DESKTOP)) {
+            browser.go(server.address() + "/page").click(clicked);
+
+            assertThat(browser.text("body")).contains("arrived");
+        }
+    }
+
+    @Test
+    void aMissingElementIsNoEmptyText() {
+        try (Browser browser = Browser.open(Browser.DESKTOP)) {
+            browser.go("data:text/html,<p>").script("setTimeout(() => document.body.innerHTML = '<main>late', 500)");
+
+            assertThat(browser.text("main")).isEqualTo("late");
         }
     }
 

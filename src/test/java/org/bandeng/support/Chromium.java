@@ -97,11 +97,13 @@ final class Chromium {
                 "--disable-features=RenderDocument,SpareRendererForSitePerProcess",
                 "--force-device-scale-factor=1",
                 "--window-size=1440,900");
+        options.setScriptTimeout(Patience.LIMIT);
         options.setBinary(binary().toFile());
         options.addArguments(flags);
         options.setCapability("goog:loggingPrefs", Map.of(LogType.BROWSER, "ALL"));
         ChromeDriverService service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(SystemProgram.find("chromedriver").toFile())
+                .withTimeout(Patience.LIMIT)
                 .build();
         return new ChromeDriver(service, options);
     }

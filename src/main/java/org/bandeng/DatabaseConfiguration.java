@@ -6,6 +6,7 @@ import io.r2dbc.spi.R2dbcTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.data.StoreTimeouts;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.ReactiveHealthIndicator;
@@ -27,6 +28,11 @@ class DatabaseConfiguration {
 
     /** Load balancers give up after some seconds, too. */
     private static final Duration HEALTH_LIMIT = Duration.ofSeconds(4);
+
+    @Bean
+    static StoreTimeouts storeTimeouts() {
+        return StoreTimeouts.DEFAULT;
+    }
 
     /** Adds a timeout. Spring's own indicator waits forever if PostgreSQL hangs while a connection is idle. */
     @Bean

@@ -24,18 +24,17 @@ public final class Batcher<I, K, R> {
 
     private static final int MAX_BATCH_SIZE = 500;
 
-    /** A hung connection must not block later requests. A statement normally takes milliseconds. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
     /** Under load, the pause lets the next batch grow. A statement costs much more than one more row. */
     private static final Duration PAUSE = Duration.ofMillis(40);
 
+    private final Duration timeout;
     private final Function<I, K> key;
     private final Function<List<I>, Mono<Map<K, R>>> statement;
     private final Queue<Request<I, R>> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean busy = new AtomicBoolean();
 
-    public Batcher(Function<I, K> key, Function<List<I>, Mono<Map<K, R>>> statement) {
+    public Batcher(Duration timeout, Function<I, K> key, Function<List<I>, Mono<Map<K, R>>> statement) {
+        this.timeout = timeout;
         this.key = key;
         this.statement = statement;
     }
@@ -68,7 +67,7 @@ public final class Batcher<I, K, R> {
                 continue;
             }
             Mono.defer(() -> statement.apply(batch.stream().map(Request::input).toList()))
-                    .timeout(TIMEOUT)
+                    .timeout(timeout)
                     .defaultIfEmpty(Map.of())
                     .doFinally(end -> runNextAfter(batch.size()))
                     .subscribe(

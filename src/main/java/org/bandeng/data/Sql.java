@@ -39,6 +39,7 @@ public class Sql {
 
     private final Map<Read<?, ?>, Batcher<Record, Record, Collection<Object>>> readers = new ConcurrentHashMap<>();
     private final DatabaseClient database;
+    private final StoreTimeouts timeouts;
 
     private record Query(Class<?> type, String sql) {}
 
@@ -103,7 +104,9 @@ public class Sql {
     /** Returns all rows. Units of work that ask at the same time share one statement, and equal values get the same rows. */
     public <P extends Record, T> Flux<T> read(Read<P, T> read, P values) {
         return Mono.deferContextual(context -> UnitOfWork.collecting(context).isPresent()
-                        ? readers.computeIfAbsent(read, key -> new Batcher<>(each -> each, all -> readAll(read, all)))
+                        ? readers.computeIfAbsent(
+                                        read,
+                                        key -> new Batcher<>(timeouts.batch(), each -> each, all -> readAll(read, all)))
                                 .add(values)
                         : UnitOfWork.afterChanges(() -> readAll(read, List.of(values)))
                                 .single()

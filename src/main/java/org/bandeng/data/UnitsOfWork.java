@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.OptimisticLockingFailureException;
@@ -16,13 +15,18 @@ import reactor.core.publisher.Mono;
 
 /** Runs each {@link UnitOfWork} and stores its changes in one round trip. Units that end together share that trip and its commit. */
 @Component
-@RequiredArgsConstructor
 @Slf4j
 public class UnitsOfWork {
 
     private final Sql sql;
     private final ReactiveTransactionManager transactions;
-    private final Batcher<UnitOfWork, UnitOfWork, Outcome> commits = new Batcher<>(unit -> unit, this::store);
+    private final Batcher<UnitOfWork, UnitOfWork, Outcome> commits;
+
+    UnitsOfWork(Sql sql, ReactiveTransactionManager transactions, StoreTimeouts timeouts) {
+        this.sql = sql;
+        this.transactions = transactions;
+        this.commits = new Batcher<>(timeouts.batch(), unit -> unit, this::store);
+    }
 
     /** What the last statement has selected for a unit. The value is null if a check has rejected the unit. */
     private record Outcome(int unit, @Nullable Long value) {}

@@ -9,6 +9,7 @@ import java.util.Locale;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ChangeFeed;
+import org.bandeng.data.StoreTimeouts;
 import org.bandeng.notification.Delivery.Outcome;
 import org.bandeng.notification.RouteSelector.OpenRoutes;
 import org.bandeng.notification.SendResult.Status;
@@ -23,9 +24,6 @@ import reactor.util.retry.Retry;
 @RequiredArgsConstructor
 @Slf4j
 class MessageSender {
-
-    /** A connection that died silently never answers, and must not hold up the relay. */
-    static final Duration STORE_TIMEOUT = Duration.ofSeconds(8);
 
     /** WeChat's answer exists only in memory until it is stored, so it is kept through an outage of the database. */
     private static final Retry UNTIL_STORE_IS_BACK = Retry.fixedDelay(300, Duration.ofSeconds(1));
@@ -45,6 +43,7 @@ class MessageSender {
     private final Delivery delivery;
     private final ChangeFeed live;
     private final MeterRegistry meters;
+    private final StoreTimeouts timeouts;
     private final Clock clock;
 
     /** Never fails. If the database is lost, the lease ends and the message is recovered. */
@@ -53,11 +52,11 @@ class MessageSender {
                         .check(message)
                         .map(promises::withLimit)
                         .flatMap(staffMessages::withLink)
-                        .timeout(STORE_TIMEOUT))
+                        .timeout(timeouts.delivery()))
                 .flatMap(this::tryAllRoutes)
                 .flatMap(result ->
                         needsUrgentCall(message, result) ? sendUrgentCall(message, result) : Mono.just(result))
-                .flatMap(result -> store(message, result).timeout(STORE_TIMEOUT))
+                .flatMap(result -> store(message, result).timeout(timeouts.delivery()))
                 .then(Mono.defer(() -> live.publish(message.resident())))
                 .doOnError(problem -> log.warn("Sending message {} was interrupted", message.messageId(), problem))
                 .onErrorComplete();
@@ -68,7 +67,7 @@ class MessageSender {
                 .flatMap(open -> staffMessages
                         .routesFor(message, open.routes())
                         .map(all -> new OpenRoutes(all, open.otherwise())))
-                .timeout(STORE_TIMEOUT)
+                .timeout(timeouts.delivery())
                 .flatMap(open -> needsNumbers(message, open) ? tryAsText(message, open) : tryRoutes(message, open));
     }
 
@@ -79,7 +78,7 @@ class MessageSender {
     }
 
     private Mono<SendResult> tryAsText(PendingMessage menu, OpenRoutes open) {
-        return numberedMenus.toText(menu).timeout(STORE_TIMEOUT).flatMap(text -> tryRoutes(text, open));
+        return numberedMenus.toText(menu).timeout(timeouts.delivery()).flatMap(text -> tryRoutes(text, open));
     }
 
     private Mono<SendResult> tryRoutes(PendingMessage message, OpenRoutes open) {
@@ -93,14 +92,15 @@ class MessageSender {
 
     /** Makes and records one attempt; empty if the route's quota is used up. */
     private Mono<Outcome> attempt(PendingMessage message, DeliveryRoute route) {
-        return attempts.begin(message, route).timeout(STORE_TIMEOUT).flatMap(attempt -> Mono.firstWithSignal(
+        return attempts.begin(message, route).timeout(timeouts.delivery()).flatMap(attempt -> Mono.firstWithSignal(
                         route.equals(DeliveryRoute.WECOM)
                                 ? staffMessages.deliver(message)
                                 : delivery.deliver(message, route),
                         keepLease(message))
-                .delayUntil(outcome ->
-                        attempts.end(attempt, outcome).timeout(STORE_TIMEOUT).retryWhen(UNTIL_STORE_IS_BACK))
-                .delayUntil(outcome -> correctQuota(message, route, outcome).timeout(STORE_TIMEOUT)));
+                .delayUntil(outcome -> attempts.end(attempt, outcome)
+                        .timeout(timeouts.delivery())
+                        .retryWhen(UNTIL_STORE_IS_BACK))
+                .delayUntil(outcome -> correctQuota(message, route, outcome).timeout(timeouts.delivery())));
     }
 
     /** Renews the lease until it is cancelled. */

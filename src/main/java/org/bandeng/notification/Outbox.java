@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
@@ -14,6 +13,7 @@ import org.bandeng.data.Batcher;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.bandeng.data.StatusCount;
+import org.bandeng.data.StoreTimeouts;
 import org.bandeng.data.UnitOfWork;
 import org.bandeng.data.Write;
 import org.bandeng.notification.broadcast.Invitations;
@@ -26,7 +26,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Stores outgoing messages and their delivery status. */
 @Repository
-@RequiredArgsConstructor
 public class Outbox {
 
     /** How long an unasked notice waits for a contact, unless it has a date of its own. */
@@ -81,8 +80,19 @@ public class Outbox {
     private final Sql sql;
     private final JsonMapper json;
     private final Clock clock;
-    private final Batcher<Long, Long, Boolean> passiveReplies = new Batcher<>(id -> id, this::takeAsPassiveReplies);
-    private final Sinks.Many<Priority> wakeUps = Sinks.many().unicast().onBackpressureBuffer();
+    private final Batcher<Long, Long, Boolean> passiveReplies;
+
+    /** Keeps its signals while the relay is stopped. */
+    private final Sinks.Many<Priority> wakeUps =
+            Sinks.many().multicast().onBackpressureBuffer(Integer.MAX_VALUE, false);
+
+    Outbox(AccountChannels account, Sql sql, JsonMapper json, StoreTimeouts timeouts, Clock clock) {
+        this.account = account;
+        this.sql = sql;
+        this.json = json;
+        this.clock = clock;
+        this.passiveReplies = new Batcher<>(timeouts.batch(), id -> id, this::takeAsPassiveReplies);
+    }
 
     /** A message and its delivery, as they are stored. */
     record Row(
@@ -280,7 +290,7 @@ public class Outbox {
         wakeUps.emitNext(priority, Sinks.EmitFailureHandler.busyLooping(Duration.ofSeconds(1)));
     }
 
-    /** Emits the highest priority that may have become due in this instance. Allows only one subscriber. */
+    /** Emits the highest priority that may have become due in this instance. */
     Flux<Priority> wakeUps() {
         return wakeUps.asFlux();
     }

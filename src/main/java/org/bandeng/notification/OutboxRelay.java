@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
+import org.bandeng.data.StoreTimeouts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.SmartLifecycle;
@@ -40,9 +41,10 @@ public class OutboxRelay implements SmartLifecycle {
     private final NoticeTemplates templates;
     private final Delivery delivery;
     private final InboundLoad load;
+    private final StoreTimeouts timeouts;
     private final Duration interval;
-    private final Sinks.Empty<Void> stopping = Sinks.empty();
     private final AtomicReference<@Nullable Disposable> running = new AtomicReference<>();
+    private volatile Sinks.Empty<Void> stopping = Sinks.empty();
     private volatile boolean stopped;
 
     OutboxRelay(
@@ -53,6 +55,7 @@ public class OutboxRelay implements SmartLifecycle {
             NoticeTemplates templates,
             Delivery delivery,
             InboundLoad load,
+            StoreTimeouts timeouts,
             @Value("${bandeng.job-interval}") Duration interval) {
         this.outbox = outbox;
         this.queue = queue;
@@ -61,6 +64,7 @@ public class OutboxRelay implements SmartLifecycle {
         this.templates = templates;
         this.delivery = delivery;
         this.load = load;
+        this.timeouts = timeouts;
         this.interval = interval;
     }
 
@@ -87,6 +91,8 @@ public class OutboxRelay implements SmartLifecycle {
 
     @Override
     public void start() {
+        stopping = Sinks.empty();
+        stopped = false;
         // Poll for messages from other instances and for delayed messages that are now due.
         Flux<Priority> ticks = Flux.interval(interval).onBackpressureDrop().map(tick -> Priority.URGENT);
         running.set(Flux.merge(ticks, outbox.wakeUps())
@@ -139,8 +145,8 @@ public class OutboxRelay implements SmartLifecycle {
         return load.isOverloaded() ? Mono.delay(GIVING_WAY).then().or(stopping.asMono()) : Mono.empty();
     }
 
-    private static Mono<List<PendingMessage>> batchOf(Flux<PendingMessage> claim) {
-        return claim.collectList().timeout(MessageSender.STORE_TIMEOUT);
+    private Mono<List<PendingMessage>> batchOf(Flux<PendingMessage> claim) {
+        return claim.collectList().timeout(timeouts.delivery());
     }
 
     private Mono<Void> recover() {
@@ -148,7 +154,7 @@ public class OutboxRelay implements SmartLifecycle {
                 .filter(lapsed -> lapsed > 0)
                 .doOnNext(lapsed -> log.warn("Sending {} messages was interrupted; staff can send them again", lapsed))
                 .then()
-                .timeout(MessageSender.STORE_TIMEOUT);
+                .timeout(timeouts.delivery());
     }
 
     /** Stops after the messages in flight have been sent. */

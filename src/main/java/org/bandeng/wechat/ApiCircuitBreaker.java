@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.data.DueJob;
+import org.bandeng.data.StoreTimeouts;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.data.redis.core.script.DefaultRedisScript;
 import org.springframework.data.redis.core.script.RedisScript;
@@ -40,7 +41,6 @@ public class ApiCircuitBreaker {
     private static final Duration COUNTS_TTL = Duration.ofDays(3);
     private static final Duration CONFIG_ERROR_BLOCK = Duration.ofMinutes(5);
     private static final Duration A_MINUTE = Duration.ofMinutes(1);
-    private static final Duration LOOKUP_TIMEOUT = Duration.ofMillis(300);
     private static final Duration PROBLEMS_TTL = Duration.ofDays(1);
 
     /** Returns the reason if the call is blocked, or else counts it. KEYS: the counters, then the blocks of the account, the API and its part. */
@@ -53,6 +53,7 @@ public class ApiCircuitBreaker {
 
     private final ReactiveStringRedisTemplate redis;
     private final WeChatAccount account;
+    private final StoreTimeouts timeouts;
     private final Clock clock;
 
     /** The APIs that had no block at the last look. It spares a report for today a round trip before its reply. */
@@ -124,7 +125,7 @@ public class ApiCircuitBreaker {
                         open.add(keys);
                     }
                 })
-                .timeout(LOOKUP_TIMEOUT)
+                .timeout(timeouts.blockLookup())
                 .onErrorReturn(false);
     }
 

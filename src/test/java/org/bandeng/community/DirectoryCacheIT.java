@@ -6,6 +6,7 @@ import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.spi.ConnectionFactory;
 import org.bandeng.crypto.Secrets;
 import org.bandeng.data.Sql;
+import org.bandeng.data.StoreTimeouts;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestTime;
@@ -26,7 +27,8 @@ class DirectoryCacheIT {
     private final ConnectionFactory connections =
             program.bean(ConnectionPool.class).unwrap();
 
-    private final Sql sql = new Sql(DatabaseClient.create(connections));
+    private final Sql sql = new Sql(
+            DatabaseClient.create(connections), TestEnvironment.program().bean(StoreTimeouts.class));
     private final DirectoryCache cache = new DirectoryCache(sql);
     private final StaffRepository staff = new StaffRepository(
             sql, program.bean(Secrets.class), TestTime.CLOCK, cache, new LeaveRepository(sql, cache, TestTime.CLOCK));

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.bandeng.support.Patience;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
@@ -18,13 +19,14 @@ class BatcherTest {
     private final List<List<Integer>> statements = new ArrayList<>();
     private final Sinks.Empty<Void> first = Sinks.empty();
 
-    private final Batcher<Integer, Integer, String> batcher = new Batcher<>(Function.identity(), numbers -> {
-        statements.add(numbers);
-        Mono<Map<Integer, String>> squares = Mono.fromCallable(() -> numbers.stream()
-                .filter(number -> number != 13)
-                .collect(Collectors.toMap(Function.identity(), number -> "" + number * number)));
-        return statements.size() == 1 ? first.asMono().then(squares) : squares;
-    });
+    private final Batcher<Integer, Integer, String> batcher =
+            new Batcher<>(Patience.LIMIT, Function.identity(), numbers -> {
+                statements.add(numbers);
+                Mono<Map<Integer, String>> squares = Mono.fromCallable(() -> numbers.stream()
+                        .filter(number -> number != 13)
+                        .collect(Collectors.toMap(Function.identity(), number -> "" + number * number)));
+                return statements.size() == 1 ? first.asMono().then(squares) : squares;
+            });
 
     @Test
     void itemsAddedDuringAStatementShareTheNextBatch() {
@@ -58,7 +60,7 @@ class BatcherTest {
     @Test
     void aFailedStatementDoesNotBlockLaterItems() {
         List<Integer> seen = new ArrayList<>();
-        Batcher<Integer, Integer, String> failing = new Batcher<>(Function.identity(), numbers -> {
+        Batcher<Integer, Integer, String> failing = new Batcher<>(Patience.LIMIT, Function.identity(), numbers -> {
             seen.addAll(numbers);
             if (seen.size() == 1) {
                 throw new IllegalStateException("no connection");

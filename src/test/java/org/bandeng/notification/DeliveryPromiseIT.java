@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Sql;
+import org.bandeng.data.StoreTimeouts;
 import org.bandeng.notification.staff.StaffMessages;
 import org.bandeng.support.MutableClock;
 import org.bandeng.support.PreparedData;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
@@ -33,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Tests delivery under random events, messaging windows, errors and crashes. Every message ends up delivered once, or
  * marked as held, failed or unconfirmed with a reason. No attempt is made that the message quota rules out.
  */
+@Isolated("A send that takes 400 ms counts as a crash")
 class DeliveryPromiseIT {
 
     private static final int SEEDS = 40;
@@ -81,6 +84,7 @@ class DeliveryPromiseIT {
                     program.bean(AccountChannels.class),
                     program.bean(Sql.class),
                     program.bean(JsonMapper.class),
+                    program.bean(StoreTimeouts.class),
                     clock);
             Sql sql = program.bean(Sql.class);
             DeliveryQueue queue = new DeliveryQueue(sql, program.bean(JsonMapper.class), clock);
@@ -98,9 +102,18 @@ class DeliveryPromiseIT {
                     platform,
                     program.bean(ChangeFeed.class),
                     new SimpleMeterRegistry(),
+                    program.bean(StoreTimeouts.class),
                     clock);
             this.relay = new OutboxRelay(
-                    outbox, queue, sender, messageQuota, Story::routes, platform, () -> false, Duration.ofSeconds(1));
+                    outbox,
+                    queue,
+                    sender,
+                    messageQuota,
+                    Story::routes,
+                    platform,
+                    () -> false,
+                    program.bean(StoreTimeouts.class),
+                    Duration.ofSeconds(1));
         }
 
         private static List<DeliveryRoute> routes(String notice) {

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.bandeng.data.StoreTimeouts;
+import org.bandeng.support.Patience;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("A stop must be quicker than a pause of five seconds")
 class OutboxRelayStopIT {
 
     private static final Duration SHORTER_THAN_THE_PAUSE = Duration.ofMillis(4_500);
@@ -29,9 +33,10 @@ class OutboxRelayStopIT {
                 program.bean(NoticeTemplates.class),
                 program.bean(Delivery.class),
                 overload,
+                program.bean(StoreTimeouts.class),
                 Duration.ofSeconds(1));
         CompletableFuture<Void> drained = relay.drain(() -> false).toFuture();
-        assertThat(pausing).succeedsWithin(Duration.ofSeconds(30));
+        assertThat(pausing).succeedsWithin(Patience.LIMIT);
 
         relay.stop();
 

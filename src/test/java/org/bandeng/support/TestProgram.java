@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,11 @@ import org.bandeng.BandengApplication;
 import org.bandeng.account.FirstLogin;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.settings.StoredSettings;
+import org.bandeng.data.StoreTimeouts;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -40,6 +44,17 @@ public final class TestProgram implements AutoCloseable {
             "--spring.data.redis.timeout=10s",
             "--spring.data.redis.connect-timeout=10s",
             "--spring.r2dbc.pool.max-acquire-time=10s");
+
+    /** Not annotated, so that component scanning skips it. */
+    static final class LongStoreTimeouts {
+
+        @Bean
+        @Primary
+        StoreTimeouts longStoreTimeouts() {
+            Duration each = Duration.ofSeconds(30);
+            return new StoreTimeouts(each, each, each, each, each);
+        }
+    }
 
     private final ConfigurableApplicationContext context;
     private boolean paused;
@@ -80,7 +95,9 @@ public final class TestProgram implements AutoCloseable {
                 // Raises the rate limit, because tests send messages faster than people.
                 "--bandeng.conversation.rate-limit=100",
                 "--bandeng.admin.initial-password=" + Staff.PASSWORD));
+        List<Class<?>> sources = new ArrayList<>(parts);
         if (!List.of(arguments).contains(REAL_TIMEOUTS)) {
+            sources.add(LongStoreTimeouts.class);
             all.addAll(LONG_TIMEOUTS);
         }
         for (String argument : arguments) {
@@ -89,7 +106,7 @@ public final class TestProgram implements AutoCloseable {
         }
         return new TestProgram(new SpringApplicationBuilder(BandengApplication.class)
                 .sources(FastPasswordEncoding.class, JobsOnDemand.class, TestTime.class)
-                .sources(parts.toArray(Class[]::new))
+                .sources(sources.toArray(Class[]::new))
                 .run(all.toArray(String[]::new)));
     }
 
@@ -98,7 +115,7 @@ public final class TestProgram implements AutoCloseable {
         CompletableFuture<Void> idle = new CompletableFuture<>();
         context.getBean(ThreadPoolTaskScheduler.class).stop(() -> idle.complete(null));
         paused = true;
-        idle.orTimeout(2, TimeUnit.MINUTES).join();
+        idle.orTimeout(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     /** Lets the jobs run, and sooner while the present test class waits. Call it on the test's own thread. */

@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.data.StoreTimeouts;
 import org.bandeng.notification.AccountChannels;
 import org.bandeng.notification.DeliveryAttemptRepository;
 import org.bandeng.notification.NotificationService;
@@ -29,7 +30,6 @@ class DeliveryWarningAdvice {
     private static final Pattern ERRCODE = Pattern.compile("answered ([0-9]+)");
     private static final Pattern ADDRESS = Pattern.compile("\\bip:? ?([0-9a-fA-F]*[.:][0-9a-fA-F.:]+)");
     private static final Duration SHOWN_FOR = Duration.ofDays(1);
-    private static final Duration LOOKUP_TIMEOUT = Duration.ofMillis(500);
 
     private final ApiCircuitBreaker circuitBreaker;
     private final DeliveryAttemptRepository attempts;
@@ -37,6 +37,7 @@ class DeliveryWarningAdvice {
     private final StaffChannel weCom;
     private final StaffRepository staff;
     private final NotificationService notifications;
+    private final StoreTimeouts timeouts;
     private final Clock clock;
 
     /**
@@ -68,7 +69,7 @@ class DeliveryWarningAdvice {
         return circuitBreaker
                 .lastRefusal()
                 .filter(problem -> !account.onlyReplies())
-                .timeout(LOOKUP_TIMEOUT)
+                .timeout(timeouts.warningLookup())
                 .onErrorComplete()
                 .flatMap(problem -> Refusal.in("wechat", problem));
     }

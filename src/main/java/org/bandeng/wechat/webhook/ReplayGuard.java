@@ -6,6 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.data.RedisScripts;
+import org.bandeng.data.StoreTimeouts;
 import org.bandeng.wechat.WeChatProperties;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -18,14 +19,13 @@ import reactor.core.publisher.Mono;
 @Slf4j
 class ReplayGuard {
 
-    /** WeChat waits five seconds for the whole answer. */
-    private static final Duration TIMEOUT = Duration.ofMillis(500);
-
     private final RedisScripts scripts;
     private final Duration remembered;
+    private final Duration timeout;
 
-    ReplayGuard(RedisScripts scripts, WeChatProperties properties) {
+    ReplayGuard(RedisScripts scripts, WeChatProperties properties, StoreTimeouts timeouts) {
         this.scripts = scripts;
+        this.timeout = timeouts.replayCheck();
         // A timestamp may be as far ahead as behind.
         this.remembered = properties.maxClockSkew().multipliedBy(2).plusMinutes(1);
     }
@@ -41,7 +41,7 @@ class ReplayGuard {
     /** Returns whether the signature has not been used with another body. Accepts every call while Redis is down. */
     Mono<Boolean> claimSignature(String signature, String body) {
         return scripts.claim("bandeng:call:" + signature, digest(body), remembered)
-                .timeout(TIMEOUT)
+                .timeout(timeout)
                 .onErrorResume(problem -> {
                     log.warn("It is not known whether a call came before", problem);
                     return Mono.just(true);

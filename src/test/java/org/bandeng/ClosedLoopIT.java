@@ -70,7 +70,7 @@ class ClosedLoopIT {
         stewardChen = bound("陈秀英");
         stewardSun = bound("孙志强");
         wangFang = Staff.wangFang(program);
-        mondayMorning = new ProgramSnapshot(program);
+        mondayMorning = ProgramSnapshot.of(program);
     }
 
     @AfterAll
@@ -445,7 +445,7 @@ class ClosedLoopIT {
     private void goOnUntil(TicketNumber number, Duration time, String last) {
         int before = history(number).size();
         clock.goOn(time);
-        await(last).atMost(Duration.ofSeconds(15)).until(() -> {
+        await(last).until(() -> {
             List<String> history = history(number);
             return history.size() > before && history.get(history.size() - 1).equals(last);
         });

@@ -55,7 +55,7 @@ public abstract class TownStories {
     protected static final TestResident fitterZhao = linked("赵师傅");
     protected static final TestResident convenor = linked("管理员");
 
-    private static final ProgramSnapshot MONDAY_MORNING = new ProgramSnapshot(program);
+    private static final ProgramSnapshot MONDAY_MORNING = ProgramSnapshot.of(program);
 
     protected final Clerk clerk = new Clerk(program);
     private int forms;
@@ -211,8 +211,7 @@ public abstract class TownStories {
     }
     /** Waits until WeChat has taken a notification with these words, as a text or as a template, and returns its text. */
     protected static String hears(TestResident resident, String words) {
-        await(words).atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(heard(resident, ""))
-                .anyMatch(text -> text.contains(words)));
+        await(words).untilAsserted(() -> assertThat(heard(resident, "")).anyMatch(text -> text.contains(words)));
         return heard(resident, "").stream()
                 .filter(text -> text.contains(words))
                 .findFirst()

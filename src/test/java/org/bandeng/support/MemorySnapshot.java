@@ -4,7 +4,13 @@ import com.github.benmanes.caffeine.cache.Cache;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bandeng.data.ReadThroughCache;
 import org.reactivestreams.Publisher;
@@ -13,7 +19,7 @@ import org.springframework.util.ReflectionUtils;
 import reactor.core.Disposable;
 
 /**
- * What a program's beans keep in memory: the values of their volatile fields and atomic references, and their caches. It reads
+ * What a program's beans keep in memory: their changeable fields, atomic values, maps, collections and caches. It reads
  * the fields by reflection, so that the program needs no methods that only tests call.
  */
 final class MemorySnapshot {
@@ -33,10 +39,23 @@ final class MemorySnapshot {
     private void remember(Object bean, Field field) throws IllegalAccessException {
         ReflectionUtils.makeAccessible(field);
         Object value = field.get(bean);
-        if (Modifier.isVolatile(field.getModifiers())) {
+        if (!Modifier.isFinal(field.getModifiers())) {
             restorers.add(() -> ReflectionUtils.setField(field, bean, value));
         } else if (value instanceof AtomicReference<?> reference) {
             remember(reference);
+        } else if (value instanceof AtomicBoolean flag) {
+            boolean first = flag.get();
+            restorers.add(() -> flag.set(first));
+        } else if (value instanceof AtomicInteger counter) {
+            int first = counter.get();
+            restorers.add(() -> counter.set(first));
+        } else if (value instanceof AtomicLong counter) {
+            long first = counter.get();
+            restorers.add(() -> counter.set(first));
+        } else if (value instanceof Map<?, ?> map) {
+            remember(map);
+        } else if (value instanceof Collection<?> collection) {
+            remember(collection);
         } else if (value instanceof Cache<?, ?> cache) {
             restorers.add(cache::invalidateAll);
         } else if (value instanceof ReadThroughCache<?, ?>) {
@@ -50,6 +69,27 @@ final class MemorySnapshot {
         if (!(value instanceof Disposable || value instanceof Publisher)) {
             restorers.add(() -> reference.set(value));
         }
+    }
+
+    /** An unchanged map is left alone, because it may be immutable. */
+    private <K, V> void remember(Map<K, V> map) {
+        Map<K, V> first = new LinkedHashMap<>(map);
+        restorers.add(() -> {
+            if (!first.equals(map)) {
+                map.clear();
+                map.putAll(first);
+            }
+        });
+    }
+
+    private <T> void remember(Collection<T> collection) {
+        List<T> first = new ArrayList<>(collection);
+        restorers.add(() -> {
+            if (!first.equals(new ArrayList<>(collection))) {
+                collection.clear();
+                collection.addAll(first);
+            }
+        });
     }
 
     void restore() {

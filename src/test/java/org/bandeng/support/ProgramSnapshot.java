@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.dialog.yaml.DialogFolder;
@@ -18,7 +19,6 @@ import org.springframework.data.redis.core.script.RedisScript;
 /** A state to which a running program can return: its tables, scripts and memory, and its time if tests move that. */
 public final class ProgramSnapshot {
 
-    /** One plain reply. The streamed reply to KEYS sometimes never ended on a busy machine. */
     private static final RedisScript<Long> DELETE_ALL_BUT_SESSIONS = RedisScript.of("""
     for _, key in ipairs(redis.call('keys', '*')) do
       if not string.find(key, 'session', 1, true) then redis.call('del', key) end
@@ -31,7 +31,14 @@ public final class ProgramSnapshot {
     private final Map<Path, String> dialogs;
     private final Instant time;
 
-    public ProgramSnapshot(TestProgram program) {
+    /** Takes it once the program has settled. The jobs stay paused. */
+    public static ProgramSnapshot of(TestProgram program) {
+        AtomicReference<ProgramSnapshot> taken = new AtomicReference<>();
+        Standstill.during(program, () -> taken.set(new ProgramSnapshot(program)));
+        return taken.get();
+    }
+
+    private ProgramSnapshot(TestProgram program) {
         this.program = program;
         this.database = new DatabaseSnapshot(program);
         this.memory = new MemorySnapshot(program);
@@ -39,9 +46,12 @@ public final class ProgramSnapshot {
         this.time = program.bean(Clock.class).instant();
     }
 
-    /** Takes back what tests have done since. Only logins stay. It pauses the jobs, which must not see half of each state. */
+    /** Takes back what tests have done since. Only logins stay. The jobs stay paused. */
     public void restore() {
-        program.pauseJobs();
+        Standstill.during(program, this::restoreSettled);
+    }
+
+    private void restoreSettled() {
         database.restore();
         if (program.bean(Clock.class) instanceof MutableClock clock) {
             clock.rewindTo(time);

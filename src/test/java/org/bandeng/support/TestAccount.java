@@ -27,7 +27,7 @@ final class TestAccount {
                     TestEnvironment.arguments(
                             "--bandeng.wechat.compatible=true",
                             "--bandeng.open311.api-keys=" + TestEnvironment.OPEN311_KEY));
-            firstAtStart = new ProgramSnapshot(first);
+            firstAtStart = ProgramSnapshot.of(first);
         }
         used = true;
         first.resumeJobs();
@@ -43,22 +43,23 @@ final class TestAccount {
             all.add("--bandeng.wechat.compatible=true");
             all.add("--bandeng.admin.require-second-factor=true");
             second = TestProgram.start(data, TestEnvironment.arguments(all.toArray(String[]::new)));
-            secondAtStart = new MemorySnapshot(second);
+            Standstill.during(second, () -> secondAtStart = new MemorySnapshot(second));
         }
         return second;
     }
 
     void reset() {
-        weChat.works();
-        if (used) {
-            used = false;
+        if (used && second == null) {
             firstAtStart.restore();
-            if (second != null) {
-                second.pauseJobs();
+        } else if (used) {
+            Standstill.during(second, () -> {
+                firstAtStart.restore();
                 secondAtStart.restore();
                 ProgramSnapshot.reloadDirectory(second);
-            }
+            });
         }
+        used = false;
+        weChat.works();
     }
 
     /** Copies the shipped scripts and inserts the template IDs of the test account. */

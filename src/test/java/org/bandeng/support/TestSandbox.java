@@ -2,7 +2,6 @@ package org.bandeng.support;
 
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.Set;
 import org.bandeng.sandbox.Faults;
 import org.bandeng.sandbox.SimulatedAccount;
@@ -20,10 +19,9 @@ final class TestSandbox {
 
     TestSandbox() {
         SimulatedAccount account = program.bean(SimulatedAccount.class);
-        await("the menu").atMost(Duration.ofMinutes(1)).until(() -> account.menu()
-                .isPresent());
+        await("the menu").until(() -> account.menu().isPresent());
         program.bean(AccountRights.class).check().block();
-        atStart = new ProgramSnapshot(program);
+        atStart = ProgramSnapshot.of(program);
     }
 
     void reset() {

@@ -1,0 +1,45 @@
+package org.bandeng.support;
+
+import static org.awaitility.Awaitility.await;
+import static org.springframework.test.util.ReflectionTestUtils.getField;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.bandeng.conversation.inbound.TurnAdmission;
+import org.bandeng.notification.OutboxRelay;
+import org.bandeng.publishing.DialogPublisher;
+
+/** Lets a program finish its jobs, turns, learning and sending, so that none of them sees or changes half of a snapshot. */
+final class Standstill {
+
+    private Standstill() {}
+
+    /** Runs the action on the settled program. The outbox then sends again, but the jobs wait for {@link TestProgram#resumeJobs}. */
+    static void during(TestProgram program, Runnable action) {
+        AtomicInteger turns = (AtomicInteger) getField(program.bean(TurnAdmission.class), "turns");
+        Semaphore learning = (Semaphore) getField(program.bean(DialogPublisher.class), "releaseLock");
+        OutboxRelay relay = program.bean(OutboxRelay.class);
+
+        program.pauseJobs();
+        relay.stop();
+        try {
+            awaitEnd("sending", relay::isRunning);
+            awaitEnd("turns", () -> turns.get() > 0);
+            awaitEnd("learning", () -> learning.availablePermits() == 0);
+            action.run();
+        } finally {
+            relay.start();
+        }
+    }
+
+    private static void awaitEnd(String work, Callable<Boolean> goesOn) {
+        await("the end of " + work)
+                // The default listener would ask for more jobs.
+                .conditionEvaluationListener(condition -> {})
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> !goesOn.call());
+    }
+}

@@ -4,6 +4,7 @@ import io.lettuce.core.resource.NettyCustomizer;
 import io.netty.channel.Channel;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import java.time.Duration;
+import org.bandeng.data.AutoReadHandler;
 import org.bandeng.data.ResponseTimeoutHandler;
 import org.bandeng.data.WellFormedText;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,7 @@ class RedisConfiguration {
                     channel.pipeline().addFirst(new ResponseTimeoutHandler(Duration.ofSeconds(5)));
                 }
                 channel.pipeline()
+                        .addFirst(new AutoReadHandler())
                         .addFirst(new FlushConsolidationHandler(
                                 FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
             }

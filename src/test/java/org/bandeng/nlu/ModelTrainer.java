@@ -49,7 +49,12 @@ final class ModelTrainer {
     /** One in so many examples of time is also put between two harmless messages. */
     private static final int EMBEDDED_SAMPLE = 4;
 
+    /** Besides one model for each {@link TrainingData}, there are two for danger, three for its time and three for triage. */
+    private static final int FURTHER_MODELS = 8;
+
     private final ModelCache cache;
+    private final List<TrainingData> inputs = TrainingData.all();
+    private int ready;
 
     private ModelTrainer(ModelCache cache) {
         this.cache = cache;
@@ -61,8 +66,9 @@ final class ModelTrainer {
         Path models = classes.resolve(TrainedModels.FILE);
         ModelCache cache = new ModelCache(Path.of(arguments[1]), classes);
         try {
-            System.out.println("Training the models that are missing or outdated; all of them take about a minute");
-            TrainedModels.write(new ModelTrainer(cache).trainAll(TrainingData.all()), models);
+            System.out.println(
+                    "Training the bot's models, in about a minute. Later builds train only what has changed.");
+            TrainedModels.write(new ModelTrainer(cache).trainAll(), models);
             cache.prune();
         } catch (ProblemsException invalid) {
             System.out.println("The models were not trained, because scripts have mistakes:\n" + invalid.getMessage());
@@ -71,7 +77,7 @@ final class ModelTrainer {
         }
     }
 
-    private Map<UUID, CharacterModel> trainAll(List<TrainingData> inputs) {
+    private Map<UUID, CharacterModel> trainAll() {
         CompletableFuture<CharacterModel> danger = CompletableFuture.supplyAsync(this::trainDanger);
         CompletableFuture<Map<UUID, CharacterModel>> times = danger.thenApply(this::trainTimes);
         Map<UUID, CharacterModel> models = new HashMap<>();
@@ -85,7 +91,17 @@ final class ModelTrainer {
     }
 
     private CharacterModel train(Map<String, List<String>> examples, boolean extended) {
-        return cache.train(examples, extended, CharacterModel.COST);
+        return train(examples, extended, CharacterModel.COST);
+    }
+
+    private CharacterModel train(Map<String, List<String>> examples, boolean extended, double cost) {
+        CharacterModel model = cache.train(examples, extended, cost);
+        showProgress();
+        return model;
+    }
+
+    private synchronized void showProgress() {
+        System.out.printf("Model %d of %d is ready%n", ++ready, inputs.size() + FURTHER_MODELS);
     }
 
     /** Adds ordinary examples as negatives, except those that a first model finds similar to an emergency. */
@@ -102,7 +118,7 @@ final class ModelTrainer {
                                 harmlessTo(first, ordinary()).map(EmergencyDetector::normalized))
                         .distinct()
                         .toList());
-        return cache.train(all, true, CLOSELY);
+        return train(all, true, CLOSELY);
     }
 
     private static Stream<String> harmlessTo(CharacterModel danger, Map<String, List<String>> examples) {

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.dialog.yaml.DialogFolder;
+import org.bandeng.notification.ManualRelay;
 import org.bandeng.ticket.routing.WorkloadListener;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.data.redis.core.script.RedisScript;
@@ -34,7 +35,11 @@ public final class ProgramSnapshot {
     /** Takes it once the program has settled. The jobs stay paused. */
     public static ProgramSnapshot of(TestProgram program) {
         AtomicReference<ProgramSnapshot> taken = new AtomicReference<>();
-        Standstill.during(program, () -> taken.set(new ProgramSnapshot(program)));
+        Standstill.during(program, () -> {
+            // Otherwise each restore would send these messages again.
+            new ManualRelay(program).sendDue();
+            taken.set(new ProgramSnapshot(program));
+        });
         return taken.get();
     }
 

@@ -4,6 +4,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.atomic.AtomicReference;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.wechat.ApiCircuitBreaker;
 import org.junit.jupiter.api.Test;
@@ -29,13 +30,14 @@ class ProgramSnapshotIT {
     @Test
     void aRefusalByWeChatIsForgotten() {
         ApiCircuitBreaker breaker = program.bean(ApiCircuitBreaker.class);
-        MemorySnapshot before = new MemorySnapshot(program);
+        AtomicReference<MemorySnapshot> before = new AtomicReference<>();
+        Standstill.during(program, () -> before.set(new MemorySnapshot(program)));
         weChat.answersSending(40164, "invalid ip");
         pushAnUpdate();
         await().until(breaker::isRefusingMessages);
 
         Standstill.during(program, () -> {
-            before.restore();
+            before.get().restore();
             assertThat(breaker.isRefusingMessages()).isFalse();
             weChat.works();
             breaker.reset().block();

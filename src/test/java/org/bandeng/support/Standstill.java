@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.bandeng.conversation.inbound.TurnAdmission;
 import org.bandeng.notification.OutboxRelay;
 import org.bandeng.publishing.DialogPublisher;
+import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 
 /** Lets a program finish its jobs, turns, learning and sending, so that none of them sees or changes half of a snapshot. */
 final class Standstill {
@@ -20,14 +21,18 @@ final class Standstill {
     static void during(TestProgram program, Runnable action) {
         AtomicInteger turns = (AtomicInteger) getField(program.bean(TurnAdmission.class), "turns");
         Semaphore learning = (Semaphore) getField(program.bean(DialogPublisher.class), "releaseLock");
+        ReactiveStringRedisTemplate redis = program.bean(ReactiveStringRedisTemplate.class);
         OutboxRelay relay = program.bean(OutboxRelay.class);
 
         program.pauseJobs();
+        // A slow turn gives its place back, but keeps its lock.
+        awaitEnd(
+                "turns",
+                () -> turns.get() > 0 || redis.keys("bandeng:{o*}:lock").count().block() > 0);
+        awaitEnd("learning", () -> learning.availablePermits() == 0);
         relay.stop();
+        awaitEnd("sending", relay::isRunning);
         try {
-            awaitEnd("sending", relay::isRunning);
-            awaitEnd("turns", () -> turns.get() > 0);
-            awaitEnd("learning", () -> learning.availablePermits() == 0);
             action.run();
         } finally {
             relay.start();

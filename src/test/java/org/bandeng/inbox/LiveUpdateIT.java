@@ -58,7 +58,7 @@ class LiveUpdateIT {
         number = auntLi.reports("12号楼1单元楼道灯坏了");
         resident = (long) program.value("select id from resident where open_id = '" + auntLi.openId() + "'");
         wangFang.does(TicketAction.ACCEPT, number, "");
-        desk = Browser.open(Browser.DESKTOP).withoutPolling();
+        desk = Browser.open(Browser.DESKTOP);
         desk.go(program.address() + "/inbox?text=" + number);
         desk.logIn("admin");
         desk.awaitWords("#rows", number.toString());

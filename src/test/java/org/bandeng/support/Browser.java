@@ -45,6 +45,17 @@ public final class Browser implements AutoCloseable {
             const hasSize = element => element.offsetWidth * element.offsetHeight !== 0 || [...element.children].some(hasSize);
             const isVisible = element => element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
             const isShown = element => element.matches('option') ? isShown(element.closest('select')) : isVisible(element) && hasSize(element);
+            const countFetchesOfThisTask = () => {
+                const plain = window.fetch;
+                window.fetch = (...request) => {
+                    window.fetching = (window.fetching ?? 0) + 1;
+                    const answer = plain(...request);
+                    const done = () => setTimeout(() => window.fetching--);
+                    answer.then(response => response.clone().text()).then(done, done);
+                    return answer;
+                };
+                setTimeout(() => { window.fetch = plain; });
+            };
             const clickAndNoteNavigation = element => {
                 window.leaving = false;
                 navigation.onnavigate = event => { window.leaving ||= !event.destination.sameDocument && event.downloadRequest === null; };
@@ -60,6 +71,7 @@ public final class Browser implements AutoCloseable {
                 const box = element.getBoundingClientRect();
                 const top = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
                 if (!top || !(element.contains(top) || top.contains(element)) || element.disabled) { return false; }
+                countFetchesOfThisTask();
                 clickAndNoteNavigation(element);
                 return true;
             };
@@ -71,12 +83,17 @@ public final class Browser implements AutoCloseable {
             const texts = all(arguments[0]).map(each => isVisible(each) ? lines(each).filter(line => line).join('\\n') : '');
             return texts.length ? texts.join('\\n') : null;""";
 
+    /** The queue reloads itself each minute. A test waits longer than that, and so would not notice a missing live update. */
+    private static final String NO_SLOW_POLLING =
+            "{ const repeat = setInterval; setInterval = (task, delay) => delay < 60000 ? repeat(task, delay) : 0; }";
+
     private final ChromeDriver driver;
     private final Set<String> origins = new HashSet<>();
     private boolean closed;
 
     private Browser(ChromeDriver driver) {
         this.driver = driver;
+        driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", NO_SLOW_POLLING));
     }
 
     /** Opens a window without cookies or stored data. */
@@ -141,12 +158,6 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** Keeps later pages from refreshing by their own timers, which would hide a missing live update. */
-    public Browser withoutPolling() {
-        driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", "setInterval = () => 0"));
-        return this;
-    }
-
     public String address() {
         return driver.getCurrentUrl();
     }
@@ -164,11 +175,11 @@ public final class Browser implements AutoCloseable {
                 .until(any -> driver.executeScript(HELPERS + script, argument));
     }
 
-    /** Runs the script until it has clicked, and then waits for the next page or for htmx to put in its answer. */
+    /** Runs the script until it has clicked, and then waits for the next page, or for the answer to htmx or fetch. */
     private void awaitClick(String script, String argument) {
         awaitScript(script, argument);
         awaitScript(
-                "return !window.leaving && document.readyState === 'complete' && !all('.htmx-request, .htmx-swapping, .htmx-settling').length",
+                "return !window.leaving && !window.fetching && document.readyState === 'complete' && !all('.htmx-request, .htmx-swapping, .htmx-settling').length",
                 "the answer to the click on " + argument);
     }
 

@@ -52,7 +52,7 @@ class BrowserIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a", "form button", "[hx-get]"})
+    @ValueSource(strings = {"a", "form button", "[hx-get]", "[onclick]"})
     void aClickWaitsForItsSlowAnswer(String clicked) throws IOException {
         FakeWeChat server = TestEnvironment.weChat();
         String htmx = new PathMatchingResourcePatternResolver()
@@ -61,7 +61,8 @@ class BrowserIT {
         server.on(get("/htmx.js").willReturn(okForContentType("text/javascript", htmx)));
         server.on(get("/page").willReturn(okForContentType("text/html", """
                 <script src=/htmx.js></script><a href=/slow>link</a><form action=/slow><button>form</button></form>
-                <button hx-get=/slow>htmx</button>""")));
+                <button hx-get=/slow>htmx</button>
+                <button onclick="fetch('/slow').then(answer => answer.text()).then(text => this.append(text))">fetch</button>""")));
         server.on(get(urlPathEqualTo("/slow"))
                 .willReturn(okForContentType("text/html", "arrived").withFixedDelay(500)));
 

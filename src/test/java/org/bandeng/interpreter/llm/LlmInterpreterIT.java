@@ -202,9 +202,15 @@ class LlmInterpreterIT {
     void aLateReplyIsPushed() {
         MODEL.answers(completion(commands("{'do':'Start','script':'elevator'}")).withFixedDelay(21_000));
 
-        assertThat(auntLi.says("7号楼1单元铁疙瘩又罢工了")).isEmpty();
+        // Otherwise the recovery of abandoned messages could send the reply in the end.
+        program.pauseJobs();
+        try {
+            assertThat(auntLi.says("7号楼1单元铁疙瘩又罢工了")).isEmpty();
 
-        weChat.awaitPush(auntLi.openId(), "电梯");
+            weChat.awaitPush(auntLi.openId(), "电梯");
+        } finally {
+            program.resumeJobs();
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import static org.bandeng.media.speech.FakeSpeechService.qwen;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.util.Base64;
 import java.util.List;
@@ -60,6 +61,9 @@ class SpeechRecognitionIT {
     private static final String LAMP = "3号楼2单元楼道灯坏了。";
     private static final String NUMBERS = "马上打 119、110 或 120";
     private static final String ROBOT = "/robot/speech";
+
+    /** Ends before the recovery of abandoned messages could make up for a lost reply. */
+    private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     private static TestProgram program;
     private static ConfidentialScript noise;
@@ -195,16 +199,16 @@ class SpeechRecognitionIT {
         var repeated = auntLi.postsSoon(voice);
         String passive = auntLi.says("1号楼1单元");
 
-        await().until(() -> replies(auntLi).size() == 2);
+        await().atMost(PATIENCE).until(() -> replies(auntLi).size() == 2);
         assertThat(replies(auntLi).get(1)).contains("1号楼1单元");
         // The repeated delivery may fetch the first reply itself.
         String fetched = TestResident.textOf(repeated.join().body());
-        await().untilAsserted(
-                        () -> assertThat(Stream.of(List.of(fetched), weChat.pushesTo(auntLi.openId()), List.of(passive))
-                                        .flatMap(List::stream)
-                                        .filter(text -> !text.isEmpty())
-                                        .map(SpeechRecognitionIT::withoutLinks))
-                                .containsExactlyElementsOf(replies(auntLi)));
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        Stream.of(List.of(fetched), weChat.pushesTo(auntLi.openId()), List.of(passive))
+                                .flatMap(List::stream)
+                                .filter(text -> !text.isEmpty())
+                                .map(SpeechRecognitionIT::withoutLinks))
+                .containsExactlyElementsOf(replies(auntLi)));
         assertThat(SERVICE.requests()).hasSize(1);
     }
 
@@ -231,14 +235,14 @@ class SpeechRecognitionIT {
     void anEmergencyBehindASlowTranscriptAlertsTheGroupAtOnce() {
         SERVICE.answers(qwen(LAMP).withFixedDelay(12_000));
         var slow = auntLi.postsSoon(voice(auntLi));
-        await().until(() -> SERVICE.requests().size() == 1);
+        await().atMost(PATIENCE).until(() -> SERVICE.requests().size() == 1);
 
         assertThat(auntLi.says("7号楼4单元着火了")).contains("119");
         assertThat(slow.join().statusCode()).isEqualTo(200);
 
         await().untilAsserted(() -> assertThat(weChat.postsTo(ROBOT))
                 .anyMatch(alert -> alert.getBodyAsString().contains("还没登记，请马上去看：7号楼4单元着火了")));
-        await().until(() -> replies(auntLi).size() == 2);
+        await().atMost(PATIENCE).until(() -> replies(auntLi).size() == 2);
     }
 
     @Test
@@ -342,7 +346,8 @@ class SpeechRecognitionIT {
     /** Returns the reply, whether it was passive or pushed. */
     private static String speaks(TestResident resident) {
         resident.posts(voice(resident));
-        return (String) await().until(() -> program.value("""
+        return (String)
+                await().atMost(PATIENCE).until(() -> program.value("""
                 select max(reply.content) from message reply join message voice on voice.id = reply.reply_to
                     join resident r on r.id = voice.resident_id
                 where voice.kind = 'voice' and open_id = '%s'""".formatted(resident.openId())), Objects::nonNull);

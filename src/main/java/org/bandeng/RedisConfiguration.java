@@ -42,7 +42,7 @@ class RedisConfiguration {
         return resources -> resources.computationThreadPoolSize(THREADS);
     }
 
-    /** Batches concurrent commands into one socket write, so that Redis wakes up only once. */
+    /** Keeps a connection from hanging, and batches concurrent commands into one socket write, so that Redis wakes up only once. */
     @Bean
     ClientResourcesBuilderCustomizer channelHandlers(DataRedisProperties redis) {
         return resources -> resources.nettyCustomizer(new NettyCustomizer() {

@@ -3,10 +3,10 @@ package org.bandeng.data;
 import java.time.Duration;
 
 /**
- * How long the program waits for PostgreSQL or Redis before it goes on without them. It is a bean, so that tests can wait longer.
+ * How long the program waits for PostgreSQL or Redis before it gives up. It is a bean, so that tests can wait longer.
  *
- * @param blockLookup whether an API of WeChat is blocked; the reply to an emergency waits for this
- * @param replayCheck whether a call's signature was used before; WeChat waits five seconds for the whole answer
+ * @param blockLookup the check whether an API of WeChat is blocked; the reply to an emergency waits for this
+ * @param replayCheck the check whether a call's signature was used before; WeChat waits five seconds for the whole answer
  * @param warningLookup the inbox's warning about refused messages; each page waits for this
  * @param batch one statement of a {@link Batcher}; a hung connection must not block later requests
  * @param delivery one step in sending a message; a connection that died silently must not hold up the outbox

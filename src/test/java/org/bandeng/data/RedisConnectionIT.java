@@ -13,7 +13,7 @@ import reactor.test.StepVerifier;
 
 class RedisConnectionIT {
 
-    /** The list is longer than one read from the socket. A subscriber that takes one element leaves it as Lettuce's race does. */
+    /** The list is longer than one read from the socket. A subscriber that takes one element pauses the connection, as Lettuce's race does. */
     @Test
     void aHalfReadListHoldsUpNoOtherCommand() {
         RedisClient client = (RedisClient)

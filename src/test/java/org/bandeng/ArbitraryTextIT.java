@@ -21,6 +21,7 @@ import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -32,6 +33,7 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +48,7 @@ import tools.jackson.databind.json.JsonMapper;
  * choose other texts.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tags.FUZZING)
 class ArbitraryTextIT {
 
     private static final String ORDINARY = "请到<A座101>找王师傅，a<b，&amp;，{x}，{text}，$1，%s，\\u0000，𠮷😀";

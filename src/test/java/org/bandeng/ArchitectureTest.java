@@ -26,11 +26,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.conversation.handler.CommandHandlers;
 import org.bandeng.interpreter.QuestionForms;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.modulith.core.ApplicationModules;
 import org.springframework.stereotype.Controller;
 
 /** The modules and their dependencies. */
+@Tag(Tags.SLOW)
 class ArchitectureTest {
 
     private static final ApplicationModules MODULES = ApplicationModules.of(BandengApplication.class);

@@ -7,13 +7,16 @@ import java.nio.file.Path;
 import org.bandeng.support.Browser;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two windows: a resident's phone and the inbox of the staff. */
+@Tag(Tags.BROWSER)
 class BrowserTourIT {
 
     private final TestProgram program = TestEnvironment.sandbox();

@@ -18,6 +18,7 @@ import org.bandeng.support.MutableClock;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.ProgramSnapshot;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -41,6 +43,7 @@ import tools.jackson.databind.JsonNode;
  * her desk, and a clock that the test moves.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tags.SLOW)
 class ClosedLoopIT {
 
     private final FakeWeChat weChat = TestEnvironment.weChat();

@@ -10,12 +10,15 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.PackagedProgram;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands, beside a program that runs on the same stores or data directory. */
+@Tag(Tags.JAR)
 class CommandsIT {
 
     private final TestProgram program = TestEnvironment.program();

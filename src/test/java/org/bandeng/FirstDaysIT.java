@@ -8,16 +8,19 @@ import java.nio.file.Path;
 import org.bandeng.support.Browser;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
 
 /** An administrator sets up the program, and a steward resolves the first ticket on a phone. */
+@Tag(Tags.BROWSER)
 class FirstDaysIT {
 
     private static final String PLACES = """

@@ -6,15 +6,18 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.io.ClassPathResource;
 
 /** An office that used the thirteen earlier concepts keeps its data. */
+@Tag(Tags.UPDATES)
 class FourConceptsMigrationIT {
 
     private static Connection database;

@@ -17,15 +17,18 @@ import java.util.stream.Stream;
 import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFolder;
 import org.bandeng.support.PackagedProgram;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.util.FileSystemUtils;
 
 /** An office has nothing but the jar. */
 @Isolated("It times the stop of the jar")
+@Tag(Tags.JAR)
 class JarAloneIT {
 
     private static final String BINARIES = "--bandeng.embedded.binaries=" + TestProgram.BINARIES;

@@ -16,16 +16,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.PackagedProgram;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.support.TestTime;
 import org.bandeng.ticket.TicketNumber;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Kills the packaged program and checks that everything it confirmed to residents was stored. */
 @Isolated("The jar must start while the tickets become late, and then answer in time")
+@Tag(Tags.JAR)
+@Tag(Tags.FAULTS)
 class KillIT {
 
     private static final int LATE_TICKETS = 160;

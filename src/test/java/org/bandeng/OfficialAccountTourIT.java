@@ -6,15 +6,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bandeng.support.Browser;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebElement;
 
 /** The official account in the sandbox: QR codes, the menu, residents' pages, and a closed messaging window. */
+@Tag(Tags.BROWSER)
 class OfficialAccountTourIT {
 
     private static TestProgram program;

@@ -13,16 +13,19 @@ import java.util.regex.Pattern;
 import org.bandeng.support.Browser;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.ShippedDialogs;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 /** Follows the README's tour word for word in a new sandbox, on a Sunday at 23:00. */
+@Tag(Tags.BROWSER)
 class ReadmeTourIT {
 
     private final Path data = PreparedData.directory();

@@ -21,13 +21,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
+import org.bandeng.support.Tags;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Checks all regular expressions against hostile input. Java's patterns can backtrack excessively and use stack for
  * each repetition. A stack overflow while a message is processed would leave its transaction open.
  */
+@Tag(Tags.FUZZING)
 class RegexComplexityTest {
 
     private static final Path SOURCES = Path.of("src/main/java");

@@ -12,9 +12,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads the SQL in the sources: only its owner writes a table. Other features call the owner, except for the joins listed here. */
+@Tag(Tags.SLOW)
 class TableOwnersTest {
 
     private static final Path SOURCES = Path.of("src/main/java/org/bandeng");

@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.time.LocalDate;
 import org.bandeng.TownStories;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Activities from the founding documents: service days, collections, duty lists, construction and volunteers. */
+@Tag(Tags.SLOW)
 class ActivityStoriesIT extends TownStories {
 
     private static final String ACTIVITIES = "/inbox/activities";
@@ -52,6 +55,7 @@ class ActivityStoriesIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void winterCoatsAreCounted() throws Exception {
         TestResident auntLi = livingAt("8号楼1单元101");
         String activity = sends(
@@ -174,6 +178,7 @@ class ActivityStoriesIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void theFirstVolunteerWhoAgreesGetsTheAddress() throws Exception {
         TestResident wu = volunteer("6号楼1单元101", "老吴", "修水管");
         TestResident ma = volunteer("6号楼1单元102", "小马", "修水管");

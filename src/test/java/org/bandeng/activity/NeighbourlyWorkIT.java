@@ -10,12 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.ZipInputStream;
 import org.bandeng.TownStories;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who is invited, what a sign-up books, and what the report for the 街道 says of it. */
+@Tag(Tags.SLOW)
 class NeighbourlyWorkIT extends TownStories {
 
     private static final String ACTIVITIES = "/inbox/activities";

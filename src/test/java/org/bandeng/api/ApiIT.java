@@ -23,11 +23,13 @@ import org.bandeng.api.rest.RateLimiter;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.security.crypto.password.PasswordEncoder;
@@ -35,6 +37,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The REST API as another system uses it. */
+@Tag(Tags.SLOW)
 class ApiIT {
 
     private static final String WORDS = "长椅断了，请打13800138000";
@@ -100,6 +103,7 @@ class ApiIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void anAdministratorMakesAndRevokesAToken() throws Exception {
         Clerk admin = admin();
         Document page = Jsoup.parse(admin.submit(

@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bandeng.community.StaffMember.Role.DISPATCHER;
 import static org.bandeng.community.StaffMember.Role.VIEWER;
 
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Mistakes of another system that look like good calls. */
+@Tag(Tags.SLOW)
 class ApiMistakesIT {
 
     private final TestProgram program = TestEnvironment.program();

@@ -14,6 +14,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -21,9 +22,11 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Residents without WeChat, whom we know only by their telephone number. */
+@Tag(Tags.SLOW)
 class CallersIT {
 
     private static final AtomicInteger LINES = new AtomicInteger(5_551_000);

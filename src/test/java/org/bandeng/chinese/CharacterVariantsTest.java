@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
+import org.bandeng.support.Tags;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +25,7 @@ class CharacterVariantsTest {
         assertThat(CharacterVariants.contains(text, searched)).isEqualTo(found);
     }
 
+    @Tag(Tags.FUZZING)
     @Property(seed = "1")
     void everyTextFindsItself(@ForAll String text) {
         assertThat(CharacterVariants.contains(text, text)).isTrue();

@@ -3,7 +3,9 @@ package org.bandeng.chinese;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
+import org.bandeng.support.Tags;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +64,7 @@ class MarkupTest {
     }
 
     @Test
+    @Tag(Tags.FUZZING)
     void strippingRandomTextLeavesNoTagAndIsIdempotent() {
         Random random = new Random(20_261_126);
         for (int i = 0; i < 20_000; i++) {

@@ -10,7 +10,10 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
+import org.bandeng.support.Tags;
 
+@Tag(Tags.FUZZING)
 class MessageTextPropertyTest {
 
     @Property(seed = "1")

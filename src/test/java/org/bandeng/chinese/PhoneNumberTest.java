@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Chars;
 import net.jqwik.api.constraints.NumericChars;
 import net.jqwik.api.constraints.StringLength;
+import org.bandeng.support.Tags;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,6 +107,7 @@ class PhoneNumberTest {
         assertThat(PhoneNumber.linkTo("0951-5550125-802")).isEqualTo("tel:09515550125,802");
     }
 
+    @Tag(Tags.FUZZING)
     @Property(seed = "54")
     void whatIsStoredReadsTheSame(
             @ForAll @NumericChars @Chars({'-', ' ', '转', '/', '+', '(', '#'}) @StringLength(max = 30) String tail) {

@@ -10,6 +10,8 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
+import org.bandeng.support.Tags;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +29,7 @@ class TextPatternTest {
         assertThat(TextPattern.compile(regex).occursIn(text)).isTrue();
     }
 
+    @Tag(Tags.FUZZING)
     @Property(seed = "1", tries = 2_000)
     void findsWhatJavaFinds(@ForAll("expressions") String regex, @ForAll("texts") List<String> texts) {
         TextPattern guarded = TextPattern.compile(regex);

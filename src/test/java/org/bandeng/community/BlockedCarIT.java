@@ -7,17 +7,21 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A guard without a login gets a blocked car moved. */
+@Tag(Tags.SLOW)
 class BlockedCarIT extends StaffedOffice {
 
     private static final String[] OF_THE_OWNER = {"马国栋", "13900007031", "1单元101"};
 
     @Test
+    @Tag(Tags.BROWSER)
     void theGuardAsksOnHisPageAndHearsTheAnswer() throws Exception {
         TestResident owner = carOwner("望江苑", "宁A70315");
         Worker guard = worker("牛师傅", "保安", "望江苑", 1);

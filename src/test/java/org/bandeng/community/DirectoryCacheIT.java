@@ -7,10 +7,12 @@ import io.r2dbc.spi.ConnectionFactory;
 import org.bandeng.crypto.Secrets;
 import org.bandeng.data.Sql;
 import org.bandeng.data.StoreTimeouts;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -19,6 +21,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
+@Tag(Tags.SLOW)
 class DirectoryCacheIT {
 
     private final TestProgram program = TestEnvironment.program();

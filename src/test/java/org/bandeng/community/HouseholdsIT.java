@@ -12,15 +12,18 @@ import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.poll.PollService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.ConsoleCapture;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Places, flats, the register and binding polls. */
 @ExtendWith(ConsoleCapture.class)
+@Tag(Tags.SLOW)
 class HouseholdsIT extends EmptyOffice {
 
     @Test

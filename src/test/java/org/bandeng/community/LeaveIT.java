@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 
 /** Whoever is on leave gets no jobs, however the leave was entered. */
+@Tag(Tags.SLOW)
 class LeaveIT extends StaffedOffice {
 
     private static final String LEAVE = "/inbox/leave";
@@ -123,6 +126,7 @@ class LeaveIT extends StaffedOffice {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void aDispatcherFindsTheJobsThatStay() throws Exception {
         Worker gao = electrician("兰亭苑", "高师傅");
         TicketNumber job = lamp("兰亭苑1号楼1单元");

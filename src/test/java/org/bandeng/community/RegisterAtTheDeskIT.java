@@ -12,15 +12,18 @@ import java.util.List;
 import org.bandeng.community.household.OccupantRepository;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.support.ui.Select;
 
 /** The register in the daily work: names, telephone reports and requests to move a car. */
+@Tag(Tags.SLOW)
 class RegisterAtTheDeskIT extends EmptyOffice {
 
     @Test
@@ -186,6 +189,7 @@ class RegisterAtTheDeskIT extends EmptyOffice {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void aSecretaryImportsAndTakesACall(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("register.csv"), """
                 小区,楼栋编号,单元编号,房屋编号,当家人,电话,车牌,车位,标签

@@ -9,10 +9,13 @@ import java.util.stream.Collectors;
 import org.bandeng.directory.importer.DemoTown;
 import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.support.PreparedData;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The town of the founding documents: 36 branches, 391 micro-grids, 675 units with a steward each, 60,000 residents. */
+@Tag(Tags.SLOW)
 class TownIT {
 
     private static final int RESIDENTS = 60_000;

@@ -29,12 +29,14 @@ import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketStatus;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +44,7 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Mono;
 
 /** Carries out each reading of a message on a real ticket, rolls it back, and holds the reply against what happened. */
+@Tag(Tags.SLOW)
 class ComposedRepliesIT extends TownStories {
 
     private static final List<String> MESSAGES = List.of("搞错了 是6号楼1单元", "就是5号楼2单元呀", "其实是门禁坏了 来人要钱吗", "还是黑的 等不了了");

@@ -6,17 +6,20 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.TownStories;
 import org.bandeng.support.ResidentTickets;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the bot cannot answer goes to the right office, and its answer serves the next resident. */
+@Tag(Tags.SLOW)
 class EnquiriesIT extends TownStories {
 
     private static final String LIST = "/inbox/faq/unanswered";

@@ -6,12 +6,15 @@ import java.time.Duration;
 import java.util.List;
 import org.bandeng.TownStories;
 import org.bandeng.support.ResidentTickets;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A question gets an answer or reaches a person, and no message meets silence. */
+@Tag(Tags.SLOW)
 class QuestionsIT extends TownStories {
 
     private final TestResident auntLi = TestResident.of(program);

@@ -17,6 +17,7 @@ import org.bandeng.notification.OutboxRelay;
 import org.bandeng.support.DisconnectableProxy;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -26,6 +27,7 @@ import org.bandeng.wechat.webhook.MessageCrypto;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +39,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /** Counts the round trips of the commonest turns: on PostgreSQL's socket, and in Redis's driver. */
+@Tag(Tags.SLOW)
 class RoundTripsIT {
 
     private static final MessageCrypto KEY = new MessageCrypto(TestEnvironment.AES_KEY, TestEnvironment.APP_ID);

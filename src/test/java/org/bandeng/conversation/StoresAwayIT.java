@@ -11,6 +11,7 @@ import org.bandeng.support.PreparedData;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;
 import org.bandeng.support.StoreProcess;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -18,11 +19,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Redis or PostgreSQL fails at run time: residents get an accurate reply in time, and no report is lost. */
 @Isolated("The program has the timeouts of production")
+@Tag(Tags.FAULTS)
 class StoresAwayIT {
 
     private static TestProgram program;

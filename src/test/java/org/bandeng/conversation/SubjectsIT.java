@@ -6,13 +6,16 @@ import java.time.Duration;
 import java.util.List;
 import org.bandeng.TownStories;
 import org.bandeng.support.ResidentTickets;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Words reach whoever looks after their subject: a ticket, an announcement, an activity or a volunteer's job. */
+@Tag(Tags.SLOW)
 class SubjectsIT extends TownStories {
 
     private static final String STORY = "清运车每天凌晨四点来，轰隆隆的声音要响半个多小时，周围几栋楼的住户没有一个不被吵醒的";

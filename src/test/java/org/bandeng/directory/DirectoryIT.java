@@ -21,6 +21,7 @@ import org.bandeng.spreadsheet.ImportLimiter;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -29,12 +30,14 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import reactor.core.publisher.Sinks;
 
 /** The directory's files and pages: import previews, repeated imports, and staff who leave. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tags.SLOW)
 class DirectoryIT {
 
     private static final String PLACES = """
@@ -128,6 +131,7 @@ class DirectoryIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void anAdminLooksFirstAndThenTakesIn() throws Exception {
         Document page = Jsoup.parse(clerk.get("/inbox/directory").body());
         assertThat(page.text()).contains("2 微网格", "个单元没有红管家");

@@ -7,7 +7,9 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.bandeng.community.BusinessCalendar;
+import org.bandeng.support.Tags;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +68,7 @@ class DutyHoursTest {
         assertThat(DutyHours.read(written)).isEmpty();
     }
 
+    @Tag(Tags.FUZZING)
     @Property(seed = "1", tries = 500)
     void theCalendarReadsWhateverIsWritten(@ForAll("texts") String written) {
         DutyHours.read(written).ifPresent(read -> assertThat(BusinessCalendar.parseDutyHours(read))

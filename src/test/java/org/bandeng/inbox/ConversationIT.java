@@ -6,6 +6,7 @@ import java.util.Map;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -14,9 +15,11 @@ import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A resident's conversation with staff stays in the inbox while the resident's tickets change. */
+@Tag(Tags.SLOW)
 class ConversationIT {
 
     private final TestProgram program = TestEnvironment.program();

@@ -14,6 +14,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -25,9 +26,11 @@ import org.bandeng.ticket.issue.IssueRepository;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reports of the same problem are grouped into one issue for staff. */
+@Tag(Tags.SLOW)
 class HotIssuesIT {
 
     private final TestProgram program = TestEnvironment.program();
@@ -41,6 +44,7 @@ class HotIssuesIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void onlyReportsOfTheSameProblemAreGrouped() throws Exception {
         TicketNumber first = register("9号楼1单元", "广场上跳舞的音响震得窗户响，我叫李桂芳", "noise");
         TicketNumber second = register("9号楼2单元", "广场跳舞音响太吵了", "noise");

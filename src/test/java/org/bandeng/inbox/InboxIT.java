@@ -11,6 +11,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -19,12 +20,14 @@ import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** Permissions in the inbox, and concurrent changes to one ticket. */
+@Tag(Tags.SLOW)
 class InboxIT {
 
     private final TestProgram program = TestEnvironment.program();
@@ -55,6 +58,7 @@ class InboxIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aWrongPasswordIsRefused() throws Exception {
         HttpResponse<String> answer = clerk.logIn("admin", "wrong");
 
@@ -105,6 +109,7 @@ class InboxIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void twoClerksAtOneTicketDoNotOverrideEachOther() throws Exception {
         clerk.logIn("admin", Staff.PASSWORD);
         TicketNumber number = auntLi.reports("3号楼2单元楼道灯坏了");

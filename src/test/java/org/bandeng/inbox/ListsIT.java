@@ -16,6 +16,7 @@ import java.util.zip.ZipFile;
 import org.bandeng.inbox.web.QueueController;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -26,6 +27,7 @@ import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Ticket lists: paging, search from one character up, export, and filtering by assignee. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tags.SLOW)
 class ListsIT {
 
     private static final int TICKETS = 230;

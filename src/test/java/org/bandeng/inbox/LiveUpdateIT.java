@@ -8,6 +8,7 @@ import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.ResidentId;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -15,12 +16,14 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 /** A page updates itself while a clerk works on it, and disturbs nothing that the clerk is doing. */
+@Tag(Tags.BROWSER)
 class LiveUpdateIT {
 
     /** Puts something into every field of the page, as a person would: with the events that follow. */

@@ -28,6 +28,7 @@ import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -37,11 +38,13 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Dimension;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** Staff see what the bot understood and correct it. The bot carries that out and learns from it. */
+@Tag(Tags.SLOW)
 class MessageCorrectionIT {
 
     /** No model takes this for urging, so only a correction can make it that. */
@@ -259,6 +262,7 @@ class MessageCorrectionIT {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void oneClickWorksOnDesktopAndPhone() {
         for (Dimension size : List.of(Browser.DESKTOP, Browser.PHONE)) {
             long message = says(size.equals(Browser.PHONE) ? "后天上午我也在家" : AT_HOME);

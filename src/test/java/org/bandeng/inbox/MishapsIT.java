@@ -15,6 +15,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Ticket;
@@ -25,11 +26,13 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketStatus;
 import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What goes wrong in a day's work: a wrong click, a colleague who leaves, an expired login, far too much text. */
+@Tag(Tags.SLOW)
 class MishapsIT extends TownStories {
 
     private final TestResident li = TestResident.of(program);

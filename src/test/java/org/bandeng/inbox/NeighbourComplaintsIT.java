@@ -15,6 +15,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -27,12 +28,14 @@ import org.bandeng.ticket.TicketTaskService;
 import org.bandeng.ticket.issue.SimilarTickets;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** A complaint about a neighbour sends nobody to the complainant's door, and only those who work on it learn who is meant. */
+@Tag(Tags.SLOW)
 class NeighbourComplaintsIT {
 
     private final TestProgram program = TestEnvironment.program();

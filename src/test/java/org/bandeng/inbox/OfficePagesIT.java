@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -14,9 +15,11 @@ import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Finding one's way: tiles, tabs, counts and help. Also merging from the list and the domain file of 企业微信. */
+@Tag(Tags.SLOW)
 class OfficePagesIT {
 
     private final TestProgram program = TestEnvironment.program();

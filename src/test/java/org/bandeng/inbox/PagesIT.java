@@ -21,6 +21,7 @@ import org.bandeng.support.Clerk;
 import org.bandeng.support.DisconnectableProxy;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -30,6 +31,7 @@ import org.bandeng.ui.Times;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Dimension;
@@ -39,6 +41,7 @@ import org.springframework.security.crypto.password.PasswordEncoder;
  * Checks the layout and accessibility of the inbox pages on a PC and a phone, in light and dark themes. With {@code -Dscreens},
  * screenshots go to {@code target/screens}; page sizes and first-paint times go to {@code pages.tsv}.
  */
+@Tag(Tags.BROWSER)
 class PagesIT {
 
     private static final Dimension PC = new Dimension(1440, 900);

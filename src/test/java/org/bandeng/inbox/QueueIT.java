@@ -11,14 +11,17 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.bandeng.TownStories;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The content and order of the queue, and its search. */
+@Tag(Tags.SLOW)
 class QueueIT extends TownStories {
 
     private static String path(TicketNumber number) {

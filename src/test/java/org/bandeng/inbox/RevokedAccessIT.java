@@ -12,10 +12,12 @@ import org.bandeng.api.rest.ApiTokenRepository;
 import org.bandeng.api.webhook.WebhookRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an account has opened ends with its rights. The changes are made in the database, as another instance makes them. */
 @Isolated("A stream must end within seconds")
+@Tag(Tags.SLOW)
 class RevokedAccessIT {
 
     private final TestProgram program = TestEnvironment.program();

@@ -15,6 +15,7 @@ import org.bandeng.community.StaffMember.Role;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -23,10 +24,12 @@ import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** A resident of 3号楼 complains about 5号楼. The handler of 3号楼 learns nothing of it. */
+@Tag(Tags.SLOW)
 class ScopedConversationIT {
 
     private final TestProgram program = TestEnvironment.program();

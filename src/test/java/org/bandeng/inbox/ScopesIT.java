@@ -20,6 +20,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -28,6 +29,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +44,7 @@ import org.springframework.web.util.pattern.PathPattern;
  * Staff restricted to one building cannot see another through lists, search, exports, streams or URLs. The pages are
  * read from the request mappings, so new pages are tested automatically.
  */
+@Tag(Tags.SLOW)
 class ScopesIT {
 
     private static final String SECRET = "梯灯坏了摔跤";

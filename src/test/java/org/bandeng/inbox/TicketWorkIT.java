@@ -9,6 +9,7 @@ import java.util.Map;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -17,9 +18,11 @@ import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clerks' ticket actions other than replies: subtasks, merging, splitting, tags and phone reports. */
+@Tag(Tags.SLOW)
 class TicketWorkIT {
 
     private final TestProgram program = TestEnvironment.program();

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -14,11 +15,13 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** 以后这类事都给他, from the staff import to the undo. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tags.SLOW)
 class TradeChoiceIT {
 
     private final TestProgram program = TestEnvironment.program();

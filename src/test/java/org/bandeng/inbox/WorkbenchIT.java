@@ -10,12 +10,14 @@ import org.bandeng.TownStories;
 import org.bandeng.support.Browser;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -23,6 +25,7 @@ import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 
 /** A clerk's most frequent jobs in a real browser. Each call of {@code click}, {@code press} or {@code sendKeys} is one click. */
+@Tag(Tags.BROWSER)
 class WorkbenchIT extends TownStories {
 
     private static Browser desk;

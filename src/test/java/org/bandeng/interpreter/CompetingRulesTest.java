@@ -14,12 +14,15 @@ import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.interpreter.reading.CommandBuilder;
 import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where two rules apply to one message, neither may undo the other or reach for the wrong ticket. */
+@Tag(Tags.SLOW)
 class CompetingRulesTest {
 
     private static final String LAMP = ticket("1013", "lighting", "楼道灯坏了", "3号楼2单元", "5m");

@@ -23,11 +23,14 @@ import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.nlu.danger.DangerSigns;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A correction changes the reading of nearly the same words, and never that of a danger. */
+@Tag(Tags.SLOW)
 class CorrectedTurnsTest {
 
     private static final DialogRelease RELEASE = DialogRelease.read(Path.of("dialogs"));

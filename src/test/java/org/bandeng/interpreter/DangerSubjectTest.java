@@ -6,10 +6,13 @@ import static org.bandeng.interpreter.policy.TodayRulesTest.ticket;
 import java.util.List;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tags.SLOW)
 class DangerSubjectTest {
 
     @ParameterizedTest

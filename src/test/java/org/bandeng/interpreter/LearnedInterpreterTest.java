@@ -20,12 +20,15 @@ import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.studio.evaluation.TurnScores;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Guards the shipped model with turns that it was not trained on. */
+@Tag(Tags.SLOW)
 class LearnedInterpreterTest {
 
     private static final DialogRelease RELEASE = DialogRelease.read(Path.of("dialogs"));

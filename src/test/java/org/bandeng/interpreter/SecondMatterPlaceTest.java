@@ -15,10 +15,13 @@ import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.interpreter.reading.CommandBuilder;
 import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.interpreter.reading.RepairReader;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag(Tags.SLOW)
 class SecondMatterPlaceTest {
 
     private static final String TICKET = "{'ref':'t1','script':'%s','words':'%s','place':'%s','told':'2m'}";

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +40,7 @@ class CommandSandboxTest {
     }
 
     @Test
+    @Tag(Tags.FAULTS)
     void aCommandHasAMemoryLimit() throws IOException {
         shell.run(folder, 5, "-c", "ulimit -v > %s/out".formatted(folder));
 

@@ -9,9 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests retraining, which starts from the weights of an existing model. */
+@Tag(Tags.SLOW)
 class CharacterModelTest {
 
     private static final Map<String, List<String>> EXAMPLES = Map.of(

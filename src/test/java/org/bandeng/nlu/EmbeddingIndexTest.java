@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.bandeng.nlu.EmbeddingIndex.Match;
 import org.bandeng.nlu.danger.EmergencyDetector;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the index with a search through everything. */
+@Tag(Tags.SLOW)
 class EmbeddingIndexTest {
 
     private static final List<SentenceEmbedding> ALL = EmergencyDetector.examples().values().stream()

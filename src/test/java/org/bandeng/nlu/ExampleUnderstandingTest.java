@@ -15,12 +15,15 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.nlu.question.Faq;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Trains on the examples of the shipped scripts and tests on messages by other authors. */
+@Tag(Tags.SLOW)
 class ExampleUnderstandingTest {
 
     private static final PlaceDirectory NOWHERE = new PlaceDirectory(List.of());

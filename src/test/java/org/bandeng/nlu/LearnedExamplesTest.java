@@ -10,9 +10,12 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.nlu.question.Faq;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Corrections by staff take precedence over the examples in scripts. */
+@Tag(Tags.SLOW)
 class LearnedExamplesTest {
 
     private static final Map<String, List<String>> SCRIPTS =

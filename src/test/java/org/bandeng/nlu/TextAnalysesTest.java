@@ -27,6 +27,8 @@ import org.bandeng.nlu.place.PlaceReader;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.nlu.time.TimeReader;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +36,7 @@ import org.mockito.MockedStatic;
 import org.mockito.invocation.InvocationOnMock;
 
 /** Counts the calls of the analysers themselves, so a rule that goes past the turn's analyses is noticed. */
+@Tag(Tags.SLOW)
 class TextAnalysesTest {
 
     private static final DialogRelease RELEASE = ForcedReadings.RELEASE;

@@ -6,11 +6,14 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.support.Tags;
 import org.bandeng.yaml.Problem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag(Tags.SLOW)
 class TodayListTest {
 
     private static final String SHIPPED = DialogFiles.shippedText(TodayListFile.NAME);

@@ -19,6 +19,7 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.inbox.StaffReplyService;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -27,6 +28,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.wechat.ApiCircuitBreaker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 
 /** A pushed message is never lost, duplicated or silently dropped, whatever WeChat responds. */
+@Tag(Tags.FAULTS)
 class DeliveryIT {
 
     private static final String TEMPLATE = "/cgi-bin/message/template/send";

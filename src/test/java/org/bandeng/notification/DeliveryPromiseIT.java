@@ -18,12 +18,14 @@ import org.bandeng.data.StoreTimeouts;
 import org.bandeng.notification.staff.StaffMessages;
 import org.bandeng.support.MutableClock;
 import org.bandeng.support.PreparedData;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -36,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
  * marked as held, failed or unconfirmed with a reason. No attempt is made that the message quota rules out.
  */
 @Isolated("A send that takes 400 ms counts as a crash")
+@Tag(Tags.FAULTS)
 class DeliveryPromiseIT {
 
     private static final int SEEDS = 40;

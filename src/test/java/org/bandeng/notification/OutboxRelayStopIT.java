@@ -6,12 +6,15 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.bandeng.data.StoreTimeouts;
 import org.bandeng.support.Patience;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("A stop must be quicker than a pause of five seconds")
+@Tag(Tags.FAULTS)
 class OutboxRelayStopIT {
 
     private static final Duration SHORTER_THAN_THE_PAUSE = Duration.ofMillis(4_500);

@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import org.bandeng.TownStories;
 import org.bandeng.community.StaffId;
+import org.bandeng.support.Tags;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.routing.ReferralService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class StaffTemplatesIT extends TownStories {
 
     /** The template of an outside party's answer has no field for the place. */

@@ -15,10 +15,12 @@ import java.util.Map;
 import org.bandeng.TownStories;
 import org.bandeng.community.ResidentId;
 import org.bandeng.notification.staff.StaffMessages;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.wechat.ApiCircuitBreaker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An urgent message waits behind nothing. The clock stands still unless a test moves it, so no wait ends by itself. */
 @Isolated("An alarm races with sends that take 2.5 seconds")
+@Tag(Tags.FAULTS)
 class UrgentDeliveryIT extends TownStories {
 
     private static final String SERVICE = "/cgi-bin/message/custom/send";

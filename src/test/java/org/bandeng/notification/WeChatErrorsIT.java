@@ -13,6 +13,7 @@ import java.util.Map;
 import org.bandeng.TownStories;
 import org.bandeng.community.ResidentId;
 import org.bandeng.dialog.yaml.NotificationFiles;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
@@ -20,11 +21,13 @@ import org.bandeng.ticket.TicketStatus;
 import org.bandeng.wechat.ApiCircuitBreaker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An error of WeChat affects only the message, the person or the API that it is about. */
+@Tag(Tags.FAULTS)
 class WeChatErrorsIT extends TownStories {
 
     private static final String SERVICE = "/cgi-bin/message/custom/send";

@@ -5,12 +5,15 @@ import java.time.Clock;
 import org.bandeng.ops.backup.EarlierReleasesIT;
 import org.bandeng.ops.backup.ReleaseSample;
 import org.bandeng.ops.backup.SampleStores;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Updates an office of the first release in the middle of a meeting, a ballot, a duty list and works, and goes on with them. */
+@Tag(Tags.UPDATES)
 class FormerDeliberationIT {
 
     /** Rows in that release's tables, besides those of the sample. */

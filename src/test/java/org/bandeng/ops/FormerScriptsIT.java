@@ -14,10 +14,13 @@ import org.bandeng.ops.backup.ReleaseSample;
 import org.bandeng.ops.backup.SampleStores;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Updates an office that has changed every script with the first release's steps and events, and has written one of its own. */
+@Tag(Tags.UPDATES)
 class FormerScriptsIT {
 
     private static final List<String> CHANGED = List.of("bench", "bench-line", "propose", "unsure", "watch");

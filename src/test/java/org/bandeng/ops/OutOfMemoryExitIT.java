@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.bandeng.support.PreparedData;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -17,6 +19,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 
 /** The heap of a JVM without {@code -XX:+ExitOnOutOfMemoryError} fills up. */
+@Tag(Tags.FAULTS)
 class OutOfMemoryExitIT {
 
     @Test

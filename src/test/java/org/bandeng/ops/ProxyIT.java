@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Nginx;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -23,9 +24,11 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The program behind a real nginx with the shipped configuration. */
+@Tag(Tags.PROXY)
 class ProxyIT {
 
     /** The menu, tabs, tiles and buttons that lead to a page. */

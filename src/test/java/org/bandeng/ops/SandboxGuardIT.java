@@ -9,11 +9,14 @@ import org.bandeng.ops.backup.ReleaseSample;
 import org.bandeng.ops.backup.SampleStores;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.PreparedData;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A real installation is started without its WeChat variables. */
+@Tag(Tags.SLOW)
 class SandboxGuardIT {
 
     private static final String REFUSAL = "belong to a real official account";

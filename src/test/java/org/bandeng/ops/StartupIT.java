@@ -11,13 +11,16 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import org.bandeng.support.DisconnectableProxy;
 import org.bandeng.support.PackagedProgram;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The stores fail after the start has found them in order. */
+@Tag(Tags.JAR)
 class StartupIT {
 
     private final TestProgram stores = TestEnvironment.program();

@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.TownStories;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What each resident was last told of a utility is true for their home. Each story begins on a Monday at 9:00. */
+@Tag(Tags.SLOW)
 class OutageAudienceIT extends TownStories {
 
     private static final String OUTAGES = "/inbox/outages";

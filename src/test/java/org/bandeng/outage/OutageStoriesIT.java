@@ -11,18 +11,22 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** Notices of outages, from the clerk's form to the bot's answers. Each story begins on a Monday at 9:00. */
+@Tag(Tags.SLOW)
 class OutageStoriesIT extends TownStories {
 
     private static final String OUTAGES = "/inbox/outages";
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aWaterCutIsAnnouncedExtendedAndEnded() throws Exception {
         TestResident auntLi = livingAt("3号楼2单元501");
         TestResident zhou = livingAt("4号楼1单元101");

@@ -28,6 +28,7 @@ import org.bandeng.crypto.SignedTokens;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -37,9 +38,11 @@ import org.bandeng.ticket.TicketService;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Residents open only their own pages from the chat, through links that expire. */
+@Tag(Tags.SLOW)
 class ResidentPagesIT {
 
     private static final Pattern PAGE =
@@ -106,6 +109,7 @@ class ResidentPagesIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aResidentRatesATicketOnThePage() throws Exception {
         TicketNumber number = accepted();
         wangFang.does(TicketAction.RESOLVE, number, "换了新灯泡");

@@ -15,13 +15,16 @@ import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogFolder;
 import org.bandeng.dialog.yaml.ReleaseArchive;
+import org.bandeng.support.Tags;
 import org.bandeng.yaml.ProblemsException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Updates the folders that earlier releases really shipped. */
+@Tag(Tags.UPDATES)
 class DialogUpdaterTest {
 
     @TempDir

@@ -18,11 +18,14 @@ import org.bandeng.BandengCommand;
 import org.bandeng.chinese.FuzzyPinyin;
 import org.bandeng.knowledge.reader.PdfSamples;
 import org.bandeng.knowledge.reader.ReaderProcess;
+import org.bandeng.support.Tags;
 import org.bandeng.ui.QrPicture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Some libraries come without their dependencies, which other tests may have by chance. This one uses them as they are packaged. */
+@Tag(Tags.JAR)
 class PackagedLibrariesIT {
 
     /** Runs with nothing but the jar's classes. */

@@ -21,15 +21,18 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.ConfidentialScript;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.parser.Parser;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a secretary reads and hands in: the page of a topic, its minutes, the history of a visit, and the report for the 街道. */
+@Tag(Tags.SLOW)
 class ReportStoriesIT extends TownStories {
 
     private static final String TOPICS = "/inbox/topics";
@@ -172,6 +175,7 @@ class ReportStoriesIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void theWeeklyReportAgreesWithTheStatisticsAndNamesNobody() throws Exception {
         LocalDate monday = today();
         aVisitIsDue("尤奶奶");

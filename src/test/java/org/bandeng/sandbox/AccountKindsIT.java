@@ -29,6 +29,7 @@ import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -43,11 +44,13 @@ import org.bandeng.wechat.rights.AccountStatus;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The sandbox plays each kind of official account, and the application makes the best of it. */
+@Tag(Tags.BROWSER)
 class AccountKindsIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);

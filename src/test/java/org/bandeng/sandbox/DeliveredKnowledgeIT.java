@@ -7,17 +7,20 @@ import static org.bandeng.sandbox.SandboxChats.hears;
 import java.util.Set;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
+import org.bandeng.support.Tags;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.wechat.rights.AccountKind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** People know only what was delivered. No answer is taken for a question that did not arrive, and nothing outdated arrives. */
+@Tag(Tags.SLOW)
 class DeliveredKnowledgeIT extends LampStories {
 
     @ParameterizedTest
@@ -65,6 +68,7 @@ class DeliveredKnowledgeIT extends LampStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void askingAboutAnUnseenResultGetsTheResult() {
         reports(AccountKind.UNVERIFIED_SERVICE);
         wangFang.does(TicketAction.ACCEPT, number, "");

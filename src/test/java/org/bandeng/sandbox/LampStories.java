@@ -8,7 +8,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 import org.bandeng.activity.Announcements;
-import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
@@ -24,7 +23,6 @@ import org.bandeng.wechat.ApiCircuitBreaker;
 import org.bandeng.wechat.rights.AccountKind;
 import org.bandeng.wechat.rights.AccountRights;
 import org.jsoup.Jsoup;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.TestInstance;
@@ -37,7 +35,6 @@ abstract class LampStories {
     SandboxChats chats;
     Staff wangFang;
     Clerk admin;
-    Browser browser;
 
     Phone zhou;
     TicketNumber number;
@@ -46,15 +43,9 @@ abstract class LampStories {
     void start() throws Exception {
         program = TestEnvironment.sandbox();
         chats = new SandboxChats(program);
-        browser = Browser.open(Browser.DESKTOP);
         wangFang = Staff.wangFang(program);
         admin = new Clerk(program);
         admin.logIn("admin", Staff.PASSWORD);
-    }
-
-    @AfterAll
-    void stop() {
-        browser.close();
     }
 
     /** An open ticket would make the next report a duplicate. */

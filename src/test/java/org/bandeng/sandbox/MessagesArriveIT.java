@@ -12,18 +12,25 @@ import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.support.Browser;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Tags;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.chat.TicketLinks;
 import org.bandeng.wechat.ApiCircuitBreaker;
 import org.bandeng.wechat.rights.AccountKind;
 import org.bandeng.wechat.rights.AccountRights;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What matters arrives despite the window, the quota and a refusal, or the office sees that it did not. */
+@Tag(Tags.BROWSER)
 class MessagesArriveIT extends LampStories {
+
+    @AutoClose
+    private final Browser browser = Browser.open(Browser.DESKTOP);
 
     @Test
     void aLateReplyGoesByTemplate() throws Exception {

@@ -10,6 +10,7 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -18,9 +19,11 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.chat.TicketLinks;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A sandbox is started again with an account in the environment, so nobody has agreed to delete anything. */
+@Tag(Tags.SLOW)
 class SandboxLeftoversIT {
 
     private static final String PAGE = "/inbox/setup/sandbox";

@@ -19,6 +19,7 @@ import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.ShippedDialogs;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -33,12 +34,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.openqa.selenium.Dimension;
 
 /** A secretary gets from the first login in a sandbox to a ticket of a real account. The steps build on each other. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Tags.BROWSER)
 class SetupGuideIT {
 
     private static final String SECRET = "0123456789abcdef0123456789abcdef";

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
  * Simulates months of random steps. {@code -Dsimulation.seed} and {@code -Dsimulation.steps} choose them, and
  * {@code -Dsimulation.replay} takes a printed sequence instead. Each month has the next seed, so it can be run alone.
  */
+@Tag(Tags.SIMULATION)
 class SimulatedMonthIT {
 
     private static final int STEPS_A_MONTH = 250;

@@ -18,6 +18,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Chars;
 import net.jqwik.api.constraints.StringLength;
 import org.apache.poi.hssf.record.DateWindow1904Record;
@@ -25,12 +26,14 @@ import org.apache.poi.hssf.usermodel.HSSFCell;
 import org.apache.poi.hssf.usermodel.HSSFSheet;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.bandeng.spreadsheet.UnreadableSpreadsheetException.Reason;
+import org.bandeng.support.Tags;
 import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@org.junit.jupiter.api.Tag(Tags.SLOW)
 class SpreadsheetsTest {
 
     @ParameterizedTest
@@ -149,6 +152,7 @@ class SpreadsheetsTest {
         assertRefused("name,role\nRené,1".getBytes(StandardCharsets.ISO_8859_1), Reason.ENCODING);
     }
 
+    @Tag(Tags.FUZZING)
     @Property(seed = "1", tries = 300)
     void anyTextIsReadOrRefused(
             @ForAll @StringLength(max = 40) @Chars({'楼', '1', ',', ';', '"', '\n', '\0', '：'}) String text) {

@@ -15,10 +15,12 @@ import org.bandeng.dialog.check.ScriptCheckReport;
 import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.support.Tags;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.bandeng.yaml.YamlFile;
 import org.bandeng.yaml.YamlMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Typical mistakes of script authors are reported in Chinese with their line number. */
+@Tag(Tags.SLOW)
 class AuthorMistakesTest {
 
     private static final Map<String, String> SHIPPED = DialogFileStore.texts(Path.of("dialogs"));

@@ -11,16 +11,19 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.bandeng.BandengCommand;
 import org.bandeng.support.ShippedDialogs;
+import org.bandeng.support.Tags;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the output of the {@code dialogs} commands. */
+@Tag(Tags.SLOW)
 class DialogCommandsTest {
 
     @TempDir

@@ -14,12 +14,15 @@ import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.Browser;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.ShippedDialogs;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A dialog author inspects a conversation in the simulator, publishes a new version and rolls it back. */
+@Tag(Tags.BROWSER)
 class DialogsTourIT {
 
     private static final Path FOLDER = Path.of(TestEnvironment.sandbox().property("bandeng.dialogs.path"));

@@ -16,12 +16,15 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.nlu.danger.Hazard;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.support.CardCase;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The rules for replies in an emergency hold for every card, whatever the interpreter reads. */
+@Tag(Tags.SLOW)
 class EmergencyCardsTest {
 
     private static final String CARDS = "org.bandeng.support.CardCase#all";

@@ -16,11 +16,14 @@ import org.bandeng.interpreter.command.Repair;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.CommandBuilder;
 import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays conversations without a database, and carries out every reading of a message in turn. */
+@Tag(Tags.FUZZING)
 class ForcedConversationsTest {
 
     private final ForcedConversation talk = new ForcedConversation(RELEASE, Map.of());

@@ -24,12 +24,15 @@ import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Plays 50,000 random turns twice. No turn may throw or go unanswered, the resident must be able to leave each dialog,
  * and both runs must give the same result. Set the number of turns with {@code -Dbandeng.fuzz.turns=10000000}.
  */
+@Tag(Tags.FUZZING)
 class FuzzTest {
 
     private static final long TURNS = Long.getLong("bandeng.fuzz.turns", 50_000);

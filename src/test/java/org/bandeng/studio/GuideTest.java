@@ -12,11 +12,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.BandengCommand;
 import org.bandeng.support.ShippedDialogs;
+import org.bandeng.support.Tags;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that the script, story and commands in {@code docs/dialogs.md} work as described. */
+@Tag(Tags.SLOW)
 class GuideTest {
 
     private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);

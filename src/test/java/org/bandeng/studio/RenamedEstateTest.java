@@ -14,12 +14,15 @@ import java.util.stream.Stream;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.learned.LabelledTurn;
+import org.bandeng.support.Tags;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renaming an estate changes nothing but the place: neither what is done nor what is said. */
+@Tag(Tags.SLOW)
 class RenamedEstateTest {
 
     private static final String NAME = "幸福里";

@@ -19,12 +19,15 @@ import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The editor's two forms, on every shipped report script. */
+@Tag(Tags.SLOW)
 class ScriptFormsTest {
 
     private static final DialogRelease SHIPPED = DialogRelease.read(Path.of("dialogs"));
@@ -108,6 +111,7 @@ class ScriptFormsTest {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void everySentenceCanBeReworded() {
         String wording = "- 您好: \"😀\" #1\n第二行";
         for (String name : NAMES) {

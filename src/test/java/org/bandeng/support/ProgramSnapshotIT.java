@@ -7,9 +7,11 @@ import static org.awaitility.Awaitility.await;
 import java.util.concurrent.atomic.AtomicReference;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.wechat.ApiCircuitBreaker;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** State that a reset misses would fail some later test, and only in some orders. */
+@Tag(Tags.SLOW)
 class ProgramSnapshotIT {
 
     private final TestProgram program = TestEnvironment.program();

@@ -13,15 +13,18 @@ import org.bandeng.community.StaffId;
 import org.bandeng.inbox.StaffReplyService;
 import org.bandeng.notification.staff.WorkLinks;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.appointment.Appointment;
 import org.bandeng.ticket.appointment.AppointmentService;
 import org.bandeng.ticket.appointment.Proposal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A resident and a repairer agree on a visit without a clerk, and an outside party answers without a login. Each week begins on Monday at 9:00. */
+@Tag(Tags.SLOW)
 class AppointmentStoriesIT extends TownStories {
 
     private final TestResident auntLi = TestResident.of(program);
@@ -50,6 +53,7 @@ class AppointmentStoriesIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void bothSidesAgreeAndAreReminded() throws Exception {
         TicketNumber number = leakAt("3号楼2单元501");
         assertThat(auntLi.says("明天上午十点来吧")).contains("上午10点", "还要等");

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.bandeng.reporting.Summary;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestTime;
@@ -22,12 +23,14 @@ import org.bandeng.ticket.search.TicketStatistics;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import reactor.test.StepVerifier;
 
 /** Lists that are longer than one batch. The program has one connection, so a reader that held it would stop all else. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tags.SLOW)
 class LongListsIT {
 
     private static final int TICKETS = 1_100;

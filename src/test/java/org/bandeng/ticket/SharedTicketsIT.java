@@ -15,15 +15,18 @@ import org.bandeng.portal.SignedLinkService;
 import org.bandeng.portal.WorkLinkService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.appointment.Appointment;
 import org.bandeng.ticket.appointment.AppointmentService;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nobody's report ends, moves or loses priority through another resident's act or a merge. */
+@Tag(Tags.SLOW)
 class SharedTicketsIT extends TownStories {
 
     private static final String JOINED = "5号楼2单元楼道灯不亮，老人下楼看不见";
@@ -81,6 +84,7 @@ class SharedTicketsIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void theReporterHearsThatNeighboursGoOn() {
         sharedLamp();
 

@@ -11,16 +11,19 @@ import java.util.Random;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.support.TestTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 /** Any sequence of commands preserves a ticket's invariants and is fully recorded in its history. */
+@Tag(Tags.FUZZING)
 class TicketHistoryIT {
 
     private static final int COMMANDS = 60;

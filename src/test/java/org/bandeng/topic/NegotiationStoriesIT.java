@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.TownStories;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cases of the founding documents that are settled in confidence. */
+@Tag(Tags.SLOW)
 class NegotiationStoriesIT extends TownStories {
 
     private TestResident joins(String topic, String party) throws Exception {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.bandeng.TownStories;
 import org.bandeng.chinese.ChineseDates;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.SlaJobs;
@@ -20,14 +21,17 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketStatus;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cases of the founding documents that end in a decision. */
+@Tag(Tags.SLOW)
 class TopicStoriesIT extends TownStories {
 
     private static final String TOPICS = "/inbox/topics";
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void theStreetGetsSixLamps() throws Exception {
         TestResident shopkeeper = TestResident.of(program);
         TicketNumber street = shopkeeper.reports("东门外面那条路晚上没有路灯，太黑了");

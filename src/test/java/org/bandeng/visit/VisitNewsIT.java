@@ -6,12 +6,15 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import org.bandeng.TownStories;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a visitor tells besides the finding: a fault in the home, a worry, or that the person is away. */
+@Tag(Tags.SLOW)
 class VisitNewsIT extends TownStories {
 
     private static final String VISITS = "/inbox/visits";

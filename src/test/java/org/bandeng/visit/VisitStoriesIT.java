@@ -12,11 +12,14 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The weekly visit to somebody who lives alone, and what follows when nobody opens the door. */
+@Tag(Tags.SLOW)
 class VisitStoriesIT extends TownStories {
 
     private static final String VISITS = "/inbox/visits";
@@ -64,6 +67,7 @@ class VisitStoriesIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void anUnreachedRecipientIsAnEmergencyInTheInbox() throws Exception {
         theVisitIsDue("韩奶奶");
         stewardChen.says("敲门没人应，电话也打不通");

@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.bandeng.dialog.Template;
+import org.bandeng.support.Tags;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +60,7 @@ class TemplateValuesTest {
         assertThat(filled("thing1={ticket.title}", "", HOME, false)).isEqualTo("漏水");
     }
 
+    @Tag(Tags.FUZZING)
     @Property(seed = "54")
     void theDoorSurvivesWordsOfAnyLength(
             @ForAll @IntRange(max = 25) int label,

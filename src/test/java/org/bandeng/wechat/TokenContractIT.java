@@ -16,10 +16,12 @@ import java.util.List;
 import org.bandeng.community.OpenId;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Patience;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
@@ -29,6 +31,7 @@ import reactor.core.publisher.Flux;
 import tools.jackson.databind.json.JsonMapper;
 
 /** One access token for all callers of all instances, whatever happens to it ("获取稳定版接口调用凭据", WeChat docs). */
+@Tag(Tags.FAULTS)
 class TokenContractIT {
 
     private static final int CALLERS = 200;

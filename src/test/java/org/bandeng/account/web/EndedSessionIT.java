@@ -2,11 +2,14 @@ package org.bandeng.account.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.session.ReactiveSessionRepository;
 import org.springframework.session.Session;
 
+@Tag(Tags.SLOW)
 class EndedSessionIT {
 
     @Test

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(ConsoleCapture.class)
+@Tag(Tags.SLOW)
 class ErrorLoggingIT {
 
     private final TestProgram program = TestEnvironment.program();

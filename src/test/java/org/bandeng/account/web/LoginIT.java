@@ -18,16 +18,19 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.community.settings.StoredSettings;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestTime;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** Login with a password and a second factor, and throttling of failed attempts. */
+@Tag(Tags.SLOW)
 class LoginIT {
 
     private static final String BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
@@ -48,6 +51,7 @@ class LoginIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aRealInstallationsFirstLoginOpensTheGuide() throws Exception {
         program.bean(StoredSettings.class)
                 .save(Map.of(FirstLogin.SETTING, "first-login"))

@@ -33,6 +33,7 @@ import org.bandeng.support.Clerk;
 import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -40,6 +41,7 @@ import org.bandeng.support.TestTime;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.core.MethodParameter;
@@ -52,6 +54,7 @@ import org.springframework.web.reactive.result.method.annotation.RequestMappingH
 import tools.jackson.databind.json.JsonMapper;
 
 /** Requirements of the OWASP standard that no other test covers, in the order of {@code docs/security.md}. */
+@Tag(Tags.SLOW)
 class SecurityStandardIT {
 
     private static final String PHONE = "13912349876";

@@ -8,12 +8,15 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import org.bandeng.support.Patience;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Unauthorized and oversized uploads are refused before they are read. */
+@Tag(Tags.SLOW)
 class UploadFilterIT {
 
     private final TestProgram program = TestEnvironment.program();

@@ -15,15 +15,18 @@ import java.util.Locale;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 
 /** Security headers, cookies and sessions protect pages from other sites and from later users of the browser. */
+@Tag(Tags.SLOW)
 class WebSecurityIT {
 
     private final TestProgram program = TestEnvironment.program();

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -33,6 +34,7 @@ import org.jsoup.nodes.Document;
 import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The GeoReport v2 API: JSON and XML, filters, error responses, and the absence of personal data. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag(Tags.SLOW)
 class Open311IT {
 
     private static final String KEY = TestEnvironment.OPEN311_KEY;
@@ -173,6 +176,7 @@ class Open311IT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void requestsAreToldWithoutAnythingPersonal() throws Exception {
         HttpResponse<String> json = get("requests.json");
 

@@ -8,12 +8,15 @@ import java.util.Map;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.support.Tags;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
+@Tag(Tags.SLOW)
 class Open311PropertiesTest {
 
     @ParameterizedTest

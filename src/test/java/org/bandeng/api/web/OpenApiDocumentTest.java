@@ -16,7 +16,9 @@ import org.bandeng.api.rest.NoticeResource;
 import org.bandeng.api.rest.Page;
 import org.bandeng.api.rest.PlaceResource;
 import org.bandeng.support.Patience;
+import org.bandeng.support.Tags;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
@@ -30,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Has springdoc describe the controllers, and compares that with the shipped document. With {@code -Dupdate.docs=true} it writes it. */
+@Tag(Tags.SLOW)
 class OpenApiDocumentTest {
 
     private static final Path DOCUMENT = Path.of("src/main/resources/api/openapi.json");

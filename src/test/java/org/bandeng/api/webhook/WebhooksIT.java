@@ -24,6 +24,7 @@ import org.bandeng.crypto.Encryption;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.ConfidentialScript;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestTime;
@@ -35,11 +36,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Sends webhooks to a receiver that the test runs itself. */
+@Tag(Tags.SLOW)
 class WebhooksIT {
 
     private static final WireMockServer RECEIVER = new WireMockServer(
@@ -124,6 +127,7 @@ class WebhooksIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aWebhookHearsOnlyWhatItsAccountMaySee() {
         add(ApiClient.as(program, VIEWER, "幸福里7号楼"), "127.0.0.1");
         String elsewhere = opens("facilities", "6号楼", "长椅断了");

@@ -23,6 +23,7 @@ import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.StoreProcess;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -30,6 +31,7 @@ import org.bandeng.wechat.webhook.CallSpool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each store is killed and stalled while emergencies arrive. Every one gets its advice, its ticket and its alert. */
 @Isolated("The program has the timeouts of production")
+@Tag(Tags.FAULTS)
 class EmergencyOutageIT {
 
     private static final Duration RECOVERY = Duration.ofSeconds(90);

@@ -14,15 +14,18 @@ import org.bandeng.community.OpenId;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.ResidentTickets;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.wechat.webhook.CallSpool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** While as many turns are in progress as the program allows, ordinary messages wait on disk and emergencies do not. */
 @Isolated("It counts what the program finishes in real time")
+@Tag(Tags.FAULTS)
 class OverloadIT {
 
     private static final int CROWD = 30;

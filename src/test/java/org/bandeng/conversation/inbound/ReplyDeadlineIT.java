@@ -8,14 +8,17 @@ import java.sql.SQLException;
 import java.time.Duration;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.PreparedData;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** With the timeouts of production, WeChat has its answer within five seconds. */
 @Isolated("Only half a second is to spare")
+@Tag(Tags.FAULTS)
 class ReplyDeadlineIT {
 
     private final FakeWeChat weChat = TestEnvironment.weChat();

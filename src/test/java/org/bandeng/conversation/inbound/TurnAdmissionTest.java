@@ -7,12 +7,15 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.bandeng.community.OpenId;
+import org.bandeng.support.Tags;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.Disposable;
 import reactor.core.publisher.Mono;
 
 /** All places are taken when each test begins. */
+@Tag(Tags.SLOW)
 class TurnAdmissionTest {
 
     private static final Duration LONG = Duration.ofMinutes(5);

@@ -11,15 +11,18 @@ import java.util.concurrent.CompletableFuture;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 
 /** Each message is processed once and in order, even with WeChat retries and two instances. */
+@Tag(Tags.SLOW)
 class ConversationLockIT {
 
     private static final String PRAISE = "表扬保洁的王师傅，楼道扫得很干净";

@@ -16,8 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.support.Tags;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Adds scripts with one fault each to the shipped scripts. The first line of each file gives the expected line number
  * and message.
  */
+@Tag(Tags.SLOW)
 class BrokenScriptsTest {
 
     private static final Path FOLDER = Path.of("src/test/resources/broken");

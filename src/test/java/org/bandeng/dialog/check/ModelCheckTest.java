@@ -19,12 +19,15 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Variables;
 import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Explores all conversations with the shipped scripts up to {@link #DEPTH} turns: every start, every type of answer and
  * interruption at each question, and up to three outcomes of each action.
  */
+@Tag(Tags.SLOW)
 class ModelCheckTest {
 
     private static final int DEPTH = 6;

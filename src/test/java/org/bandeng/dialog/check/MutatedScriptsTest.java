@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.support.Tags;
 import org.bandeng.yaml.Problem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * sample of the scripts it applies to, usually a sixth.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag(Tags.FUZZING)
 class MutatedScriptsTest {
 
     private static final int PARTS = 6;

@@ -11,14 +11,17 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.bandeng.dialog.Script;
+import org.bandeng.support.Tags;
 import org.bandeng.support.Texts;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 
 /** Whatever an author does to a shipped script, it is read, or the errors point into the file. */
 @PropertyDefaults(tries = 500)
+@Tag(Tags.FUZZING)
 class DialogFilesPropertyTest {
 
     private static final DialogFiles SHIPPED = DialogFiles.read(Path.of("dialogs"));

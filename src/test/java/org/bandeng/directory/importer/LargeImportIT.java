@@ -17,14 +17,17 @@ import org.bandeng.directory.importer.DirectoryImportService.NamedFile;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestProgram;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Imports into a program of its own. The times are printed and not asserted, because other tests run beside it. */
+@Tag(Tags.SLOW)
 class LargeImportIT {
 
     private static final int ROWS = 14_000;

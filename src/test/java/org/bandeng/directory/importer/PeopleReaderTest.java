@@ -13,10 +13,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.community.DirectoryFile;
 import org.bandeng.community.PeopleFile;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag(Tags.SLOW)
 class PeopleReaderTest {
 
     @ParameterizedTest

@@ -12,12 +12,15 @@ import static org.bandeng.spreadsheet.Workbooks.xlsx;
 
 import java.util.List;
 import java.util.Map;
+import org.bandeng.support.Tags;
 import org.dhatim.fastexcel.VisibilityState;
 import org.dhatim.fastexcel.Worksheet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag(Tags.SLOW)
 class PlacesReaderTest {
 
     /** Each case has the file, the rows that are read, and a part of what the user is told. */

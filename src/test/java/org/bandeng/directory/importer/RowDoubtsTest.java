@@ -9,11 +9,14 @@ import static org.bandeng.directory.importer.Readings.warnings;
 import java.util.Map;
 import org.bandeng.community.PeopleFile;
 import org.bandeng.spreadsheet.Workbooks;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tags.SLOW)
 class RowDoubtsTest {
 
     @ParameterizedTest

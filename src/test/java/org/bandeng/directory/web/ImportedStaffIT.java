@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.TownStories;
 import org.bandeng.directory.importer.DirectoryImportService;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class ImportedStaffIT extends TownStories {
 
     @AfterEach

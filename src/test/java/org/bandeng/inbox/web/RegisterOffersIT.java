@@ -9,13 +9,16 @@ import org.bandeng.community.household.FlatAddress;
 import org.bandeng.community.household.FlatRepository;
 import org.bandeng.community.household.Occupant;
 import org.bandeng.community.household.OccupantRepository;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Staff are offered the link to the register only when flat and telephone number both match. */
+@Tag(Tags.SLOW)
 class RegisterOffersIT extends TownStories {
 
     private long flat;
@@ -37,6 +40,7 @@ class RegisterOffersIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void oneClickLinksAReporter() throws Exception {
         TestResident resident = TestResident.of(program);
         resident.reports("6号楼2单元501 水龙头一直滴水，电话13705550188");

@@ -19,9 +19,11 @@ import org.bandeng.data.Sql;
 import org.bandeng.data.outside.ServiceCalls;
 import org.bandeng.data.outside.ServiceDay;
 import org.bandeng.support.ConsoleCapture;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +36,7 @@ import reactor.core.publisher.Flux;
 
 /** The providers' requests and responses. Every preset's address is replaced by that of a fake. */
 @ExtendWith(ConsoleCapture.class)
+@Tag(Tags.SLOW)
 class HttpChatClientIT {
 
     private static final FakeModel MODEL = new FakeModel();
@@ -55,6 +58,7 @@ class HttpChatClientIT {
     }
 
     @BeforeEach
+    @Tag(Tags.MAIN_PATH)
     void theModelAnswers() {
         MODEL.reset();
         MODEL.answers(completion("{}"));

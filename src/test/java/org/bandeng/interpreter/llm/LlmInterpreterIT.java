@@ -16,6 +16,7 @@ import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -24,9 +25,11 @@ import org.bandeng.topic.Topic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An office lets a language model read every message. */
+@Tag(Tags.SLOW)
 class LlmInterpreterIT {
 
     private static final FakeModel MODEL = new FakeModel();
@@ -214,6 +217,7 @@ class LlmInterpreterIT {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void theAdministratorTestsTheModel() {
         for (var size : List.of(Browser.DESKTOP, Browser.PHONE)) {
             try (Browser browser = Browser.open(size)) {

@@ -12,12 +12,15 @@ import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.interpreter.reading.LearnedInterpreter;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
+@Tag(Tags.SLOW)
 class LlmInterpreterTest {
 
     private static final TurnExamples EXAMPLES = TurnExamples.shipped();

@@ -18,10 +18,13 @@ import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.learned.LabelledTurn;
 import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** A model returns random valid commands, and every fourth resident gives it orders. The policy must let no harm through. */
+@Tag(Tags.FUZZING)
 class RandomModelTest {
 
     private static final List<LabelledTurn> TURNS = LabelledTurn.shipped();

@@ -13,6 +13,7 @@ import org.bandeng.data.outside.ServiceConnection;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -22,6 +23,7 @@ import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.reactive.function.client.WebClient;
 
 /** An administrator sets up both services on their page. Qwen's speech service has the chat route, so one fake serves both. */
+@Tag(Tags.SLOW)
 class ServiceSetupIT {
 
     private static final FakeModel MODEL = new FakeModel();
@@ -109,6 +112,7 @@ class ServiceSetupIT {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void theFormSaysWhatIsMissing() {
         try (Browser browser = Browser.open(Browser.DESKTOP)) {
             browser.go(program.address() + "/inbox/services").logIn("admin");

@@ -14,6 +14,8 @@ import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.CommandBuilder;
 import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each matter gets one ticket, whatever the interpreter reads. */
+@Tag(Tags.SLOW)
 class MatterRulesTest {
 
     static final String UNIT = "5号楼1单元";

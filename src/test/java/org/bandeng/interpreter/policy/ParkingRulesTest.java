@@ -8,11 +8,14 @@ import org.bandeng.interpreter.ForcedReadings;
 import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tags.SLOW)
 class ParkingRulesTest {
 
     private static final String BAY = "{'ref':'t1','script':'parking','words':'我的车位被占了','place':'地下车库','told':'2m'}";

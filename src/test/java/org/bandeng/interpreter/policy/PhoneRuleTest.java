@@ -14,11 +14,14 @@ import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.CommandBuilder;
 import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tags.SLOW)
 class PhoneRuleTest {
 
     private static final String TAP =

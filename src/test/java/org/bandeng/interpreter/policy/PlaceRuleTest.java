@@ -10,10 +10,13 @@ import org.bandeng.interpreter.ForcedReadings.Outcome;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag(Tags.SLOW)
 class PlaceRuleTest {
 
     private static final String TICKET = "{'ref':'%s','script':'%s','words':'%s','place':'%s','told':'2m'}";

@@ -10,10 +10,13 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.reading.ReportBuilder;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tags.SLOW)
 class ProtestRulesTest {
 
     private static final String LAMP = ticket("lighting", "楼道灯坏了", "'told':'1m'");

@@ -17,12 +17,15 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Further words are a new matter or belong to the one at hand, whatever the interpreter reads. */
+@Tag(Tags.SLOW)
 class RemarkOrMatterTest {
 
     @ParameterizedTest

@@ -20,6 +20,7 @@ import org.bandeng.spreadsheet.Workbooks;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -29,12 +30,14 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 
 /** An office without a language model keeps documents and adds to its FAQ. */
+@Tag(Tags.SLOW)
 class DocumentsIT {
 
     private static final String LIST = "/inbox/documents";
@@ -78,6 +81,7 @@ class DocumentsIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void quotesAPastedTableAndNamesIt() throws Exception {
         paste("户内维修收费表", FEES);
 
@@ -95,6 +99,7 @@ class DocumentsIT {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void staffSeePassagesBesideAnUnansweredQuestion() throws Exception {
         paste("犬类管理须知", "烈性犬和大型犬禁止饲养。\n犬只每年须打疫苗。\n带犬只出门须牵绳。\n犬只粪便须随手清理。");
         String reply = auntLi.says("请问金毛算不算大型犬");
@@ -142,6 +147,7 @@ class DocumentsIT {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void aDocumentsPageFitsBothScreens() throws Exception {
         String path = upload(
                 LIST, "收费通知.pdf", Files.readAllBytes(Path.of("src/test/resources/documents/files/named-font.pdf")), "");
@@ -168,6 +174,7 @@ class DocumentsIT {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void aDoubtfulFileWaitsUntilItIsChecked(@TempDir Path folder) throws Exception {
         Path file = Files.write(folder.resolve("notice.pdf"), PdfSamples.page("0.85 g TEXT", ""));
         try (Browser browser = Browser.open(Browser.DESKTOP)) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Chars;
 import net.jqwik.api.constraints.StringLength;
+import org.bandeng.support.Tags;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -95,6 +97,7 @@ class FactGuardTest {
         assertThat(FactGuard.unsupported(answer, List.of(source))).isNotEmpty();
     }
 
+    @Tag(Tags.FUZZING)
     @Property(seed = "44", tries = 2_000)
     void aTextBearsItselfOut(
             @ForAll

@@ -29,6 +29,7 @@ import org.bandeng.support.Clerk;
 import org.bandeng.support.ConfidentialScript;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -40,6 +41,7 @@ import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +50,7 @@ import org.openqa.selenium.Dimension;
 
 /** A language model answers residents from the documents, and writes drafts and summaries for staff. */
 @Isolated("The model has five seconds to answer")
+@Tag(Tags.SLOW)
 class ModelAnswersIT {
 
     private static final WireMockServer MODEL =
@@ -309,6 +312,7 @@ class ModelAnswersIT {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void aClerkPutsADraftIntoHerReplyOnBothScreens() {
         TicketNumber number = auntLi.reports("3号楼2单元501我家马桶堵了");
         Staff.wangFang(program).writes(number, "我去问问，师傅电话13900001111。");

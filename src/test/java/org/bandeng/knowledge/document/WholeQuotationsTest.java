@@ -11,12 +11,15 @@ import org.bandeng.nlu.passage.Passage;
 import org.bandeng.nlu.passage.PassageIndex;
 import org.bandeng.nlu.passage.Passages;
 import org.bandeng.nlu.passage.SampleQuestions;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A figure is quoted whole, for its own thing and with all that changes it, or not at all. ⏎ is a line break, → a tab. */
+@Tag(Tags.SLOW)
 class WholeQuotationsTest {
 
     @ParameterizedTest

@@ -16,9 +16,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.bandeng.data.ValidationException;
 import org.bandeng.nlu.passage.Passage;
 import org.bandeng.nlu.passage.Passages;
+import org.bandeng.support.Tags;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +138,7 @@ class DocumentReaderTest {
                         new Passage("指南", "二、地点", "周六休息"));
     }
 
+    @Tag(Tags.FUZZING)
     @Property(seed = "44", tries = 500)
     void anyTextIsReadWithoutTagsOrRefused(@ForAll("pieces") List<String> pieces) {
         String text;

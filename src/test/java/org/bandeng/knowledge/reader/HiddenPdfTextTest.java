@@ -6,11 +6,14 @@ import static org.bandeng.knowledge.reader.PdfSamples.NUMBER;
 import java.util.List;
 import java.util.Objects;
 import org.bandeng.knowledge.reader.DocumentText.Warning;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tags.SLOW)
 class HiddenPdfTextTest {
 
     private static final String PRICE = "A parking bay costs 260 yuan a month.";

@@ -14,11 +14,14 @@ import java.util.zip.DeflaterOutputStream;
 import org.apache.poi.hssf.usermodel.HSSFSheet;
 import org.bandeng.data.ValidationException;
 import org.bandeng.spreadsheet.Workbooks;
+import org.bandeng.support.Tags;
 import org.dhatim.fastexcel.VisibilityState;
 import org.dhatim.fastexcel.Worksheet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Chromium printed one PDF file, and ReportLab and Pillow wrote the others. Their text is model-written. */
+@Tag(Tags.SLOW)
 class PdfAndWorkbookTest {
 
     @Test

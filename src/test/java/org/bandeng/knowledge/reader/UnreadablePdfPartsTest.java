@@ -13,12 +13,15 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.bandeng.knowledge.reader.DocumentText.Warning;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What cannot be read of a PDF file is named, and the rest is read. */
+@Tag(Tags.SLOW)
 class UnreadablePdfPartsTest {
 
     private static final String COMPOSITE =

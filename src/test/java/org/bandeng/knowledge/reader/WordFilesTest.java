@@ -15,14 +15,17 @@ import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 import org.apache.poi.util.LittleEndian;
 import org.bandeng.data.ValidationException;
 import org.bandeng.knowledge.reader.DocumentText.Warning;
+import org.bandeng.support.Tags;
 import org.jsoup.Jsoup;
 import org.jsoup.parser.Parser;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** LibreOffice saved each .doc file from a model-written .docx file. */
+@Tag(Tags.SLOW)
 class WordFilesTest {
 
     /** The files have hidden, deleted, struck-out, white and blackened words, a link, and white names on a dark header. */

@@ -32,6 +32,7 @@ import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -44,6 +45,7 @@ import org.bandeng.visit.VisitService;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -53,6 +55,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** An office has configured Qwen's speech recognition. */
 @ExtendWith(ConsoleCapture.class)
 @Isolated("Replies must be ready in four seconds, and race with delayed transcripts")
+@Tag(Tags.SLOW)
 class SpeechRecognitionIT {
 
     private static final FakeSpeechService SERVICE = new FakeSpeechService();

@@ -11,15 +11,18 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Browser;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.WebElement;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /** Follows a recording from the simulated phone to the inbox, with FunASR as the service. */
+@Tag(Tags.BROWSER)
 class VoicePagesIT {
 
     private static final FakeSpeechService SERVICE = new FakeSpeechService();

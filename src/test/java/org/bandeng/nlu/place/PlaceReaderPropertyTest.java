@@ -9,15 +9,18 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.directory.importer.FileDirectory;
+import org.bandeng.support.Tags;
 import org.bandeng.support.Texts;
 import org.bandeng.support.Texts.Numeral;
 
 /** The sandbox's directory has twelve buildings with four units each. */
 @PropertyDefaults(tries = 1_000)
+@Tag(Tags.FUZZING)
 class PlaceReaderPropertyTest {
 
     private static final PlaceDirectory DIRECTORY = FileDirectory.demo();

@@ -11,13 +11,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.support.Tags;
 import org.bandeng.yaml.Problem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests FAQ matching and the placeholders in FAQ answers. */
+@Tag(Tags.SLOW)
 class FaqMatcherTest {
 
     private static final DialogRelease RELEASE = DialogRelease.read(Path.of("dialogs"));

@@ -11,11 +11,14 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
+import org.bandeng.support.Tags;
 import org.bandeng.support.Texts;
 import org.bandeng.support.Texts.Numeral;
 
 @PropertyDefaults(tries = 1_000)
+@Tag(Tags.FUZZING)
 class TimeReaderPropertyTest {
 
     private static final LocalDateTime START = LocalDateTime.parse("2027-01-01T00:00");

@@ -17,16 +17,19 @@ import org.bandeng.notification.NotificationService;
 import org.bandeng.notification.OutboxRelay;
 import org.bandeng.support.MutableClock;
 import org.bandeng.support.PreparedData;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 /** A broadcast to a large community uses few SQL statements and reaches each resident once, even after a failure. */
+@Tag(Tags.SLOW)
 class BroadcastJobIT {
 
     private static final long RESIDENTS = 5000;

@@ -15,13 +15,16 @@ import java.util.List;
 import javax.imageio.ImageIO;
 import org.bandeng.TownStories;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestResident;
 import org.bandeng.wechat.ApiCircuitBreaker;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Invitations never go out as template messages. They wait for a contact, and the convenor shares a link or a poster. */
+@Tag(Tags.SLOW)
 class InvitationsIT extends TownStories {
 
     private static final String TEMPLATE = "/cgi-bin/message/template/send";

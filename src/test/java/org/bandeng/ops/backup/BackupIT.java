@@ -27,19 +27,39 @@ import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.ShippedDialogs;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.FileSystemUtils;
 
 /** Backs up a running program and restores the backup into an empty data directory. */
+@Tag(Tags.SLOW)
 class BackupIT {
 
     private final Path file = TestEnvironment.temporary().resolve("bandeng.zip");
     private final ByteArrayOutputStream console = new ByteArrayOutputStream();
+
+    @Test
+    @Tag(Tags.MAIN_PATH)
+    void aLiveBackupHoldsTheLatestReport() throws IOException {
+        TestProgram program = TestEnvironment.program();
+        TestResident.of(program).reports("3号楼2单元楼道灯坏了");
+
+        assertThat(run("backup", Path.of(program.property("bandeng.data-dir"))))
+                .as(said())
+                .isZero();
+
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            assertThat(zip.getInputStream(zip.getEntry("tables/ticket")))
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("楼道灯坏了");
+        }
+    }
 
     @Test
     void aLiveBackupRestoresIntoAnEmptyServer() throws IOException {

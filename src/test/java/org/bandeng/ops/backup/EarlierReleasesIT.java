@@ -29,8 +29,10 @@ import org.bandeng.ops.DeclaredRoutes;
 import org.bandeng.ops.SampleStory;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.Browser;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +46,8 @@ import org.springframework.mock.web.server.MockServerWebExchange;
 import org.springframework.web.reactive.HandlerMapping;
 
 /** Starts today's program on what each earlier release wrote, and goes back again. */
+@Tag(Tags.UPDATES)
+@Tag(Tags.BROWSER)
 public class EarlierReleasesIT {
 
     /** A script of the office whose answer does not fit into one message. */

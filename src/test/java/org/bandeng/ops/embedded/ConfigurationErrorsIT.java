@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import org.bandeng.support.ConsoleCapture;
 import org.bandeng.support.PackagedProgram;
 import org.bandeng.support.PreparedData;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.ExitCodeGenerator;
@@ -21,6 +23,7 @@ import org.springframework.boot.ExitCodeGenerator;
  * JVM, which takes a tenth of the time.
  */
 @ExtendWith(ConsoleCapture.class)
+@Tag(Tags.JAR)
 class ConfigurationErrorsIT {
 
     private static final int WRONG_CONFIGURATION = 78;

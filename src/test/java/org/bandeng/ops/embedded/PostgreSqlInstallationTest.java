@@ -9,11 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.bandeng.data.CannotStartException;
+import org.bandeng.support.Tags;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests which PostgreSQL is started when none is configured. */
+@Tag(Tags.SLOW)
 class PostgreSqlInstallationTest {
 
     @TempDir

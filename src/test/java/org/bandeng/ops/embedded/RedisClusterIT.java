@@ -21,15 +21,18 @@ import org.bandeng.support.Clerk;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
 import org.bandeng.support.StoreProcess;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A master of a real cluster freezes. It has only the slot of the login counters, so the sessions are on the other. */
 @Isolated("The nodes and the program judge a failure by real timeouts")
+@Tag(Tags.FAULTS)
 class RedisClusterIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -16,6 +16,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -27,9 +28,11 @@ import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketTaskService;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A resident who leaves is erased; the tickets remain without personal data. */
+@Tag(Tags.SLOW)
 class ErasureIT {
 
     private final TestProgram program = TestEnvironment.program();
@@ -43,6 +46,7 @@ class ErasureIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void revokingConsentErasesTheResidentAndKeepsTheTickets() throws Exception {
         TicketNumber number = TestResident.numberIn(auntLi.says("5号楼2单元501楼道灯坏了"));
         auntLi.sendsPicture("media-of-a-dark-stairwell");

@@ -12,12 +12,15 @@ import org.bandeng.conversation.state.ConversationLock;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An administrator erases a resident who asks for it. */
+@Tag(Tags.SLOW)
 class RequestedErasureIT extends TownStories {
 
     private static final String RESIDENTS = "/inbox/residents/";
@@ -35,6 +38,7 @@ class RequestedErasureIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void aResidentIsErasedWithTheirDialog() {
         TicketNumber lamp = li.reports("2号楼1单元楼道灯坏了");
         wangFang.does(TicketAction.WITHDRAW, lamp, "");

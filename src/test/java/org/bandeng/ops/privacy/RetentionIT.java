@@ -7,16 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.r2dbc.core.DatabaseClient;
 
 /** The retention job deletes old messages and pictures unless their ticket is open. */
+@Tag(Tags.SLOW)
 class RetentionIT {
 
     private final TestProgram program = TestEnvironment.program();

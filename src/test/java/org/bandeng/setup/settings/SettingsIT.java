@@ -15,15 +15,18 @@ import org.bandeng.community.BusinessCalendar;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.routing.Routing;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An administrator changes the office's settings in forms: preview, save, undo. */
+@Tag(Tags.SLOW)
 class SettingsIT extends TownStories {
 
     /** Sends the form as a browser does, with some fields changed. */
@@ -64,6 +67,7 @@ class SettingsIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void hoursAndHolidaysChangeOnlyAfterThePreview() throws Exception {
         BusinessCalendar before = release().calendar();
         Document form = page("/inbox/hours");

@@ -10,12 +10,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bandeng.BandengCommand;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the output of the {@code eval} command for labelled messages. */
+@Tag(Tags.SLOW)
 class EvalCommandTest {
 
     private static final String OWN = "src/test/resources/understanding/";

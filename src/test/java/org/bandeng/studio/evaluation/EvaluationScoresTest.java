@@ -12,9 +12,12 @@ import org.assertj.core.api.AbstractDoubleAssert;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.nlu.time.TimeReading;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks minimum {@code eval} scores on the test sets that other authors wrote for this project. */
+@Tag(Tags.SLOW)
 class EvaluationScoresTest {
 
     private static final Path SETS = Path.of("src/test/resources/understanding");

@@ -9,15 +9,18 @@ import org.bandeng.nlu.danger.Hazard;
 import org.bandeng.portal.SignedLinkService;
 import org.bandeng.publishing.DialogPublisher;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tags.SLOW)
 class AlarmLoweringIT extends TownStories {
 
     private final TestResident resident = TestResident.of(program);

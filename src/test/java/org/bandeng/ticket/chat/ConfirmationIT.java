@@ -7,18 +7,21 @@ import java.util.Map;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A guess never withdraws a ticket or calls it solved, and a withdrawal can be taken back. */
+@Tag(Tags.SLOW)
 class ConfirmationIT {
 
     private static final String LAMP = "6号楼3单元楼道灯坏了";

@@ -6,10 +6,13 @@ import org.bandeng.TownStories;
 import org.bandeng.publishing.DialogPublisher;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.ResidentTickets;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An office's own {@code follow-up.yaml} may be older than withdrawals. */
+@Tag(Tags.SLOW)
 class EditedFollowUpIT extends TownStories {
 
     @Test

@@ -3,11 +3,14 @@ package org.bandeng.ticket.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.bandeng.TownStories;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A ticket gets more pressing, and stays one ticket. */
+@Tag(Tags.SLOW)
 class MattersForTodayIT extends TownStories {
 
     @Test

@@ -12,20 +12,24 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.portal.SignedLinkService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketDataStore;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketVisibility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.transaction.reactive.TransactionalOperator;
 
+@Tag(Tags.SLOW)
 class ParkingDetailsIT extends TownStories {
 
     private final TestResident resident = TestResident.of(program);
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aPlateThatIsSentLaterReachesEverybodyWhoWorksOnIt() throws Exception {
         String receipt = resident.says("我的车位被人占了，地库D区61号");
         TicketNumber number = TestResident.numberIn(receipt);

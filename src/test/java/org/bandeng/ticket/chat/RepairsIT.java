@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.bandeng.TownStories;
 import org.bandeng.portal.SignedLinkService;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class RepairsIT extends TownStories {
 
     private final TestResident resident = TestResident.of(program);

@@ -25,6 +25,7 @@ import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.TicketAction;
@@ -32,11 +33,13 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Dimension;
 import org.springframework.transaction.reactive.TransactionalOperator;
 
 /** Carries out dialog actions without the code that understands messages. Each story begins on a Sunday at 10:00. */
+@Tag(Tags.SLOW)
 class TicketActionsIT extends TownStories {
 
     private final TestResident auntLi = TestResident.of(program);
@@ -260,6 +263,7 @@ class TicketActionsIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void theQueueShowsTodayAfterEmergencies() throws Exception {
         TicketNumber complained = opens("lighting", false, false);
         TicketNumber today = opens("parking", false, true);

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.bandeng.TownStories;
 import org.bandeng.directory.importer.DirectoryImportService;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.PriorityService;
@@ -18,9 +19,11 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCorrections;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.wechat.ApiCircuitBreaker;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A fire in 11号楼 goes to its own fitter 周师傅, then to 赵师傅, then to the community's office. */
+@Tag(Tags.SLOW)
 class EmergencyAlertsIT extends TownStories {
 
     private static final String FIRE = "11号楼1单元着火了";
@@ -54,6 +57,7 @@ class EmergencyAlertsIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aRefusedAlertGoesToTheNextPersonAtOnce() {
         weChatRefuses(fitterZhou, UNFOLLOWED);
 

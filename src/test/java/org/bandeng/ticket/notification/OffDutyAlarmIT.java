@@ -9,13 +9,16 @@ import java.util.Map;
 import org.bandeng.TownStories;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.conversation.inbound.Overload;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.OfferJob;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class OffDutyAlarmIT extends TownStories {
 
     private final List<Map<String, Object>> posts = program.rows("select id, duty from post");

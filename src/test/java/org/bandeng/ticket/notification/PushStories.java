@@ -19,6 +19,7 @@ import org.bandeng.community.StaffMember.Role;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -36,8 +37,10 @@ import org.bandeng.ticket.TicketService;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** The colleagues and tickets of stories about pushes to staff. The tickets are in 5号楼. */
+@Tag(Tags.SLOW)
 abstract class PushStories {
 
     static final String ROOM = "5号楼1单元602";

@@ -16,6 +16,7 @@ import org.bandeng.data.Sql;
 import org.bandeng.publishing.DialogPublisher;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.TicketNumber;
@@ -23,10 +24,12 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.transaction.reactive.TransactionalOperator;
 
 /** Each story begins on a Monday at 9:00, with a calendar that knows no holidays. */
+@Tag(Tags.SLOW)
 class CalendarChangeIT extends TownStories {
 
     private static final String PLAIN = "hours:\n  mon-fri: [9:00-17:00]\n";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.bandeng.TownStories;
 import org.bandeng.api.TicketResourceMapper;
 import org.bandeng.community.StaffId;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.TicketAction;
@@ -12,12 +13,14 @@ import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rating counts for the person whose work it is about, with all its words. */
+@Tag(Tags.SLOW)
 class TrueRatingsIT extends TownStories {
 
     private final TestResident resident = TestResident.of(program);

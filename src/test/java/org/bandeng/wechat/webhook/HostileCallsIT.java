@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.r2dbc.core.DatabaseClient;
@@ -24,6 +26,7 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 
 /** Messages that are made to do harm: the program goes on serving everybody else. */
 @Isolated("It times a call")
+@Tag(Tags.FAULTS)
 class HostileCallsIT {
 
     /** The longest acceptable wait for a chat reply. */

@@ -10,11 +10,14 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestTime;
 import org.bandeng.support.Texts;
 
 @PropertyDefaults(tries = 1_000)
+@Tag(Tags.FUZZING)
 class MessageXmlPropertyTest {
 
     private static final String SENDER = "<FromUserName>oResident</FromUserName>";

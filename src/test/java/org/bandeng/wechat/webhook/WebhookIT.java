@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Patience;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -32,6 +33,7 @@ import org.bandeng.wechat.AccountEventRepository;
 import org.bandeng.wechat.WeChatProperties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -43,6 +45,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The webhook's responses to valid and invalid requests. */
 @Isolated("Each sample must be answered in five seconds")
+@Tag(Tags.SLOW)
 class WebhookIT {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -59,6 +62,7 @@ class WebhookIT {
     // The check of the URL.
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void theUrlIsVerifiedByEchoingItsText() throws Exception {
         HttpResponse<String> answer =
                 get(signed(TestResident.TOKEN, TestTime.now()), Map.of("echostr", "5833258582299191661"));
@@ -76,6 +80,7 @@ class WebhookIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void previousCredentialsWorkDuringRotation() throws Exception {
         MessageCrypto former = new MessageCrypto(TestEnvironment.PREVIOUS_AES_KEY, TestEnvironment.APP_ID);
         String encrypt = former.encrypt(auntLi.text("你好", TestResident.nextMsgId()));

@@ -8,12 +8,15 @@ import java.util.Random;
 import me.chanjar.weixin.common.util.crypto.WxCryptUtil;
 import me.chanjar.weixin.mp.bean.message.WxMpXmlMessage;
 import me.chanjar.weixin.mp.bean.message.WxMpXmlOutMessage;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestResident;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 
 /** Exchanges thousands of random messages with WxJava, the most widely used WeChat SDK. */
+@Tag(Tags.SLOW)
 class WxJavaCompatibilityTest {
 
     private static final int MESSAGES = 3000;

@@ -11,8 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.account.AuditLog.Action;
 import org.bandeng.community.StaffId;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.MessageSource;
 import org.springframework.http.HttpMethod;
@@ -23,6 +25,7 @@ import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
 
 /** Whatever the audit log records has Chinese words. */
+@Tag(Tags.SLOW)
 class AuditWordingIT {
 
     private static final Pattern CHOICE = Pattern.compile("\\{\\w+:([a-z|-]+)}");

@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.Map;
 import org.bandeng.TownStories;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Tags.SLOW)
 class AuditedChangesIT extends TownStories {
 
     @Test

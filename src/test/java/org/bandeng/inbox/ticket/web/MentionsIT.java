@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
@@ -21,6 +22,7 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
@@ -30,6 +32,7 @@ import org.springframework.web.util.pattern.PathPattern;
  * No form sends text that mentions a colleague to a resident. The forms are read from the request mappings, so new
  * forms are tested automatically.
  */
+@Tag(Tags.SLOW)
 class MentionsIT {
 
     private final TestProgram program = TestEnvironment.program();

@@ -8,14 +8,17 @@ import org.bandeng.TownStories;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
+import org.bandeng.support.Tags;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.chat.WebReports;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The assignee must read everything that was typed about the place. */
+@Tag(Tags.SLOW)
 class TypedPlaceIT extends TownStories {
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.reporting.Summary;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.TicketAction;
@@ -23,12 +24,14 @@ import org.bandeng.ticket.chat.TicketLinks;
 import org.bandeng.ticket.search.TicketStatistics;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A reporter and two neighbours rate the same repair. */
+@Tag(Tags.SLOW)
 class SharedRatingsIT extends PhoneStories {
 
     private static final String COMPLAINT = "三楼的还是不亮";

@@ -21,6 +21,7 @@ import org.bandeng.notification.staff.WorkLinks;
 import org.bandeng.portal.FormerWorkLinks;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.support.TestTime;
 import org.bandeng.ticket.Actor;
@@ -34,14 +35,17 @@ import org.bandeng.ticket.appointment.Appointment;
 import org.bandeng.ticket.appointment.AppointmentService;
 import org.bandeng.wechat.wecom.WeComApp;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A repairer works from the phone: reached by a push, and acting through its link. */
+@Tag(Tags.SLOW)
 class StaffOnTheMoveIT extends PhoneStories {
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aRepairerDoesAWholeJobOnThePage() throws Exception {
         StaffId zhao = colleague(StaffMember.Role.STEWARD);
         TestResident chat = linked(zhao);

@@ -326,7 +326,7 @@ class DeliveryIT {
     void aTimeoutMarksTheDeliveryAsUnconfirmed() {
         TicketNumber number = reports();
         weChat.answersSending(okJson("""
-                {"errcode":0,"errmsg":"ok"}""").withFixedDelay(11_000));
+                {"errcode":0,"errmsg":"ok"}""").withFixedDelay(17_000));
         wangFang.does(TicketAction.ACCEPT, number, "");
 
         awaitDelivery("unconfirmed", "in time");

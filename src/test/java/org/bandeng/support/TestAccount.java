@@ -26,6 +26,9 @@ final class TestAccount {
                     PreparedData.directory(),
                     TestEnvironment.arguments(
                             "--bandeng.wechat.compatible=true",
+                            // For the services that a test connects later. Their first call is slow on a busy machine.
+                            "--bandeng.llm.timeout=1m",
+                            "--bandeng.speech.timeout=1m",
                             "--bandeng.open311.api-keys=" + TestEnvironment.OPEN311_KEY));
             firstAtStart = ProgramSnapshot.of(first);
         }

@@ -41,6 +41,7 @@ public final class TestProgram implements AutoCloseable {
     private static final List<String> LONG_TIMEOUTS = List.of(
             "--bandeng.wechat.reply-within=14s",
             "--bandeng.wechat.store-within=10s",
+            "--bandeng.wechat.call-timeout=14s",
             "--spring.data.redis.timeout=10s",
             "--spring.data.redis.connect-timeout=10s",
             "--spring.r2dbc.pool.max-acquire-time=10s");

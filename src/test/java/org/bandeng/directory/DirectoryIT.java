@@ -141,7 +141,7 @@ class DirectoryIT {
         Document looked = Jsoup.parse(preview.body());
         assertThat(looked.text()).contains("会改 1 行");
         assertThat(looked.select(".changes tbody tr").eachText()).containsExactly("新增 梦园 南门");
-        assertThat(exported("places.csv").text()).doesNotContain("南门,,,,\n梦园");
+        assertThat(exported("places.csv").text()).doesNotContain("梦园,,,南门");
 
         Document taken = confirm(looked, Map.of());
         assertThat(taken.text()).contains("改了 1 行");

@@ -93,6 +93,7 @@ class LearningIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aNameForAPlaceIsKnownTheNextTime() throws Exception {
         TicketNumber number = auntLi.reports("3号楼2单元楼道灯坏了");
 
@@ -101,8 +102,9 @@ class LearningIT {
         assertThat(page("/inbox/tickets/" + number).select(".panel-place").text())
                 .isEqualTo("幸福里5号楼1单元");
         weChat.awaitPush(auntLi.openId(), "地点改成了幸福里5号楼1单元");
-        await().untilAsserted(() ->
-                assertThat(TestResident.of(program).says("老锅炉房的楼道灯不亮了")).doesNotContain("在哪里", "几号楼"));
+        await().untilAsserted(() -> assertThat(TestResident.of(program).says("老锅炉房的楼道灯不亮了"))
+                .contains("5号楼1单元")
+                .doesNotContain("在哪里", "几号楼"));
     }
 
     @Test

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the limits on an external command, which a malicious file could compromise. */
+@Tag(Tags.FAULTS)
 class CommandSandboxTest {
 
     private final CommandSandbox shell = new CommandSandbox("sh");
@@ -40,7 +41,6 @@ class CommandSandboxTest {
     }
 
     @Test
-    @Tag(Tags.FAULTS)
     void aCommandHasAMemoryLimit() throws IOException {
         shell.run(folder, 5, "-c", "ulimit -v > %s/out".formatted(folder));
 

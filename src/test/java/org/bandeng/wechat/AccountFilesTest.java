@@ -12,12 +12,15 @@ import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.DeliveryRoute;
 import org.bandeng.publishing.DialogProperties;
+import org.bandeng.support.Tags;
 import org.bandeng.yaml.ProblemsException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mistakes in menu.yaml and templates.yaml are reported with their position before WeChat is called. */
+@Tag(Tags.SLOW)
 class AccountFilesTest {
 
     @TempDir

@@ -10,8 +10,10 @@ import org.bandeng.account.AuditLog;
 import org.bandeng.account.StaffUser;
 import org.bandeng.community.StaffMember.Role;
 import org.bandeng.data.Sql;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestTime;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +25,7 @@ import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import reactor.core.publisher.Mono;
 
+@Tag(Tags.SLOW)
 class AuditFilterTest {
 
     @ParameterizedTest

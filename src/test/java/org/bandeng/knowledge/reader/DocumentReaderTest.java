@@ -112,6 +112,7 @@ class DocumentReaderTest {
         "a.txt, 200a, document-empty",
         "a.docx, '', document-empty"
     })
+    @org.junit.jupiter.api.Tag(Tags.SLOW)
     void saysWhyAFileCannotBeRead(String name, String hex, String code) {
         assertRefused(name, HexFormat.of().parseHex(hex), code);
     }

@@ -15,12 +15,15 @@ import org.apache.poi.hssf.usermodel.HSSFSheet;
 import org.apache.poi.ss.usermodel.IndexedColors;
 import org.bandeng.knowledge.reader.DocumentText.Warning;
 import org.bandeng.spreadsheet.Workbooks;
+import org.bandeng.support.Tags;
 import org.dhatim.fastexcel.Worksheet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag(Tags.SLOW)
 class HiddenOfficeTextTest {
 
     private static final String STYLES = """

@@ -120,6 +120,7 @@ class ClosedLoopIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aStewardAcceptsDoesAndResolvesInWeChatAndTheResidentRates() {
         TicketNumber number = noise();
         assertThat(auntLi.says("查进度")).contains("编号 " + number, "红管家，最晚今天中午12点接单");
@@ -155,6 +156,7 @@ class ClosedLoopIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void anUnacceptedTicketIsReassignedAndThenEscalatedLevelByLevel() {
         TicketNumber number = noise();
         weChat.awaitPush(stewardChen.openId(), "派给您一单，编号 " + number);

@@ -86,6 +86,7 @@ class QueueIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void oneSearchFindsEverything() throws Exception {
         TestResident li = TestResident.of(program);
         TicketNumber number = li.reports("4号楼1单元楼道灯坏了");

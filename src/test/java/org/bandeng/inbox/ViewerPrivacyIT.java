@@ -32,6 +32,7 @@ class ViewerPrivacyIT {
     private final TestProgram program = TestEnvironment.program();
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void pagesAndExportsHideNamesAndPhoneNumbersFromViewers() throws Exception {
         TestEnvironment.weChat().works();
         TicketNumber number = TestResident.of(program).reports("3号楼2单元楼道灯坏了我叫王建国电话" + PHONE);

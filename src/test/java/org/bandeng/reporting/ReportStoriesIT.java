@@ -175,7 +175,6 @@ class ReportStoriesIT extends TownStories {
     }
 
     @Test
-    @Tag(Tags.MAIN_PATH)
     void theWeeklyReportAgreesWithTheStatisticsAndNamesNobody() throws Exception {
         LocalDate monday = today();
         aVisitIsDue("尤奶奶");
@@ -218,6 +217,7 @@ class ReportStoriesIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void theReportKeepsToItsMakersAreaAndRole() throws Exception {
         String month = "/inbox/figures/month?of=" + today();
         aVisitIsDue("许奶奶");

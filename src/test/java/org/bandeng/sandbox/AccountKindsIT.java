@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +27,7 @@ import org.bandeng.notification.NotificationService;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.Patience;
 import org.bandeng.support.Staff;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
@@ -42,7 +42,6 @@ import org.bandeng.wechat.rights.AccountKind;
 import org.bandeng.wechat.rights.AccountRights;
 import org.bandeng.wechat.rights.AccountStatus;
 import org.jsoup.Jsoup;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,21 +49,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The sandbox plays each kind of official account, and the application makes the best of it. */
-@Tag(Tags.BROWSER)
+@Tag(Tags.SLOW)
 class AccountKindsIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Map<Object, Phone> COLLEAGUES = new LinkedHashMap<>();
 
     private static TestProgram program;
     private static Staff wangFang;
     private static Clerk admin;
-    private static Browser browser;
 
     @BeforeAll
     static void start() throws Exception {
         program = TestEnvironment.sandbox();
-        browser = Browser.open(Browser.PHONE);
         wangFang = Staff.wangFang(program);
         admin = new Clerk(program);
         admin.logIn("admin", Staff.PASSWORD);
@@ -79,11 +75,6 @@ class AccountKindsIT {
                                     .block());
             COLLEAGUES.put(row.get("id"), phone);
         }
-    }
-
-    @AfterAll
-    static void stop() {
-        browser.close();
     }
 
     @ParameterizedTest
@@ -129,6 +120,7 @@ class AccountKindsIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void staffSeeThatAReplyIsHeldUntilItArrives() throws Exception {
         play(AccountKind.UNVERIFIED_SERVICE);
         Phone zhou = newPhone();
@@ -185,11 +177,12 @@ class AccountKindsIT {
         InboundMessage call = text(zhou, "消息");
         InboundService inbound = program.bean(InboundService.class);
 
-        String first =
-                inbound.receive(call, PATIENCE, DeferredProcessing.NONE).block().text();
+        String first = inbound.receive(call, Patience.LIMIT, DeferredProcessing.NONE)
+                .block()
+                .text();
 
         assertThat(first).contains("配件到了");
-        assertThat(inbound.receive(call, PATIENCE, DeferredProcessing.NONE)
+        assertThat(inbound.receive(call, Patience.LIMIT, DeferredProcessing.NONE)
                         .block()
                         .text())
                 .isEqualTo(first);
@@ -273,55 +266,65 @@ class AccountKindsIT {
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void aLastingConsentOutlivesItsFirstNotice() {
-        play(AccountKind.VERIFIED_SERVICE);
-        browser.resize(Browser.PHONE).go(program.address() + "/simulator").awaitWords("#chat", "小板凳");
-        browser.says("订阅");
-        browser.awaitWords("#chat", "点这里选您想收到的通知");
-        browser.click("#chat a");
-        browser.awaitWords("main", "以后一直能收到");
-        browser.click("[template=sandbox-invitation] button");
-        browser.awaitWords("main", "您同意了");
-        browser.photograph("portal-notices-phone");
-        assertThat(browser.accessibility()).isEmpty();
-        assertThat(browser.complaints()).isEmpty();
-        browser.script("document.dispatchEvent(new Event('WeixinOpenTagsError'))");
-        assertThat(browser.text("main")).contains("升级以后").doesNotContain("以后一直能收到");
-        browser.photograph("portal-notices-outdated-phone");
-        ResidentId resident = new ResidentId((long) program.value("select resident_id from template_consent"));
-        program.rows("delete from service_window where resident_id = " + resident.value());
-        // An earlier release has counted the consent down.
-        program.rows("update template_consent set remaining = 0");
+        try (Browser browser = Browser.open(Browser.PHONE)) {
+            play(AccountKind.VERIFIED_SERVICE);
+            browser.go(program.address() + "/simulator").awaitWords("#chat", "小板凳");
+            browser.says("订阅");
+            browser.awaitWords("#chat", "点这里选您想收到的通知");
+            browser.click("#chat a");
+            browser.awaitWords("main", "以后一直能收到");
+            browser.click("[template=sandbox-invitation] button");
+            browser.awaitWords("main", "您同意了");
+            browser.photograph("portal-notices-phone");
+            assertThat(browser.accessibility()).isEmpty();
+            assertThat(browser.complaints()).isEmpty();
+            browser.script("document.dispatchEvent(new Event('WeixinOpenTagsError'))");
+            assertThat(browser.text("main")).contains("升级以后").doesNotContain("以后一直能收到");
+            browser.photograph("portal-notices-outdated-phone");
+            ResidentId resident = new ResidentId((long) program.value("select resident_id from template_consent"));
+            program.rows("delete from service_window where resident_id = " + resident.value());
+            // An earlier release has counted the consent down.
+            program.rows("update template_consent set remaining = 0");
 
-        for (String title : List.of("义诊", "包饺子")) {
-            program.bean(NotificationService.class)
-                    .send(List.of(resident), Notice.of("activity-invitation").with("title", title))
-                    .block();
+            for (String title : List.of("义诊", "包饺子")) {
+                program.bean(NotificationService.class)
+                        .send(
+                                List.of(resident),
+                                Notice.of("activity-invitation").with("title", title))
+                        .block();
+            }
+
+            assertThat(browser.go(program.address() + "/simulator").awaitWords("#chat", "包饺子"))
+                    .contains("【服务通知】\n义诊");
         }
-
-        assertThat(browser.go(program.address() + "/simulator").awaitWords("#chat", "包饺子"))
-                .contains("【服务通知】\n义诊");
     }
 
     @Test
+    @Tag(Tags.BROWSER)
     void thePagesExplainAnUnverifiedAccount() throws Exception {
-        play(AccountKind.VERIFIED_SERVICE);
-        browser.resize(Browser.PHONE).go(program.address() + "/simulator").awaitWords("#chat", "小板凳");
-        browser.find("#kind option[value=UNVERIFIED_SUBSCRIPTION]").click();
-        // The page reloads itself, which would cancel the way to the next one.
-        browser.find("#kind option[value=UNVERIFIED_SUBSCRIPTION][selected]");
-        await().until(() -> program.bean(AccountRights.class).onlyReplies());
-        browser.go(program.address() + "/r/me").awaitWords("main", "我的记录");
-        browser.photograph("portal-login-phone");
+        try (Browser browser = Browser.open(Browser.PHONE)) {
+            play(AccountKind.VERIFIED_SERVICE);
+            browser.go(program.address() + "/simulator").awaitWords("#chat", "小板凳");
+            browser.find("#kind option[value=UNVERIFIED_SUBSCRIPTION]").click();
+            // The page reloads itself, which would cancel the way to the next one.
+            browser.find("#kind option[value=UNVERIFIED_SUBSCRIPTION][selected]");
+            await().until(() -> program.bean(AccountRights.class).onlyReplies());
+            browser.go(program.address() + "/r/me").awaitWords("main", "我的记录");
+            browser.photograph("portal-login-phone");
 
-        browser.resize(Browser.DESKTOP).go(program.address() + "/inbox/wechat").logIn("admin");
-        browser.awaitWords("#rights", "看起来是没有认证的订阅号");
-        browser.press("再问一次微信");
-        browser.awaitWords("main", "问过微信了");
-        browser.photograph("kinds-wechat");
-        assertThat(browser.complaints()).isEmpty();
-        for (String path : List.of("wechat", "qr", "qr/posters?size=a6&account=X")) {
-            assertThat(page("/inbox/" + path)).doesNotContain("??");
+            browser.resize(Browser.DESKTOP)
+                    .go(program.address() + "/inbox/wechat")
+                    .logIn("admin");
+            browser.awaitWords("#rights", "看起来是没有认证的订阅号");
+            browser.press("再问一次微信");
+            browser.awaitWords("main", "问过微信了");
+            browser.photograph("kinds-wechat");
+            assertThat(browser.complaints()).isEmpty();
+            for (String path : List.of("wechat", "qr", "qr/posters?size=a6&account=X")) {
+                assertThat(page("/inbox/" + path)).doesNotContain("??");
+            }
         }
     }
 

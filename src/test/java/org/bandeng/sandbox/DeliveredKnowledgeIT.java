@@ -68,7 +68,6 @@ class DeliveredKnowledgeIT extends LampStories {
     }
 
     @Test
-    @Tag(Tags.MAIN_PATH)
     void askingAboutAnUnseenResultGetsTheResult() {
         reports(AccountKind.UNVERIFIED_SERVICE);
         wangFang.does(TicketAction.ACCEPT, number, "");

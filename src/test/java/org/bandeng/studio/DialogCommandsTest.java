@@ -68,6 +68,7 @@ class DialogCommandsTest {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void graphPrintsAMermaidFlowchart() {
         assertThat(run("dialogs", "graph", folder.toString(), "--dialog=follow-up"))
                 .isZero();

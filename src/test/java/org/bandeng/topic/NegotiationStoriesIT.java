@@ -28,6 +28,7 @@ class NegotiationStoriesIT extends TownStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void twoPartiesAgreeOnCompensationInAClosedTopic() throws Exception {
         String topic = sends("/inbox/topics", "/closed", "title=装修震裂了墙", "parties=李女士\n周先生");
         String used = code(topic, "李女士");

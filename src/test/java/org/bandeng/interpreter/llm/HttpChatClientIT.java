@@ -58,7 +58,6 @@ class HttpChatClientIT {
     }
 
     @BeforeEach
-    @Tag(Tags.MAIN_PATH)
     void theModelAnswers() {
         MODEL.reset();
         MODEL.answers(completion("{}"));

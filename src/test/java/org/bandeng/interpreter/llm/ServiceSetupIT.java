@@ -12,6 +12,7 @@ import org.bandeng.data.Settings;
 import org.bandeng.data.outside.ServiceConnection;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Staff;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
@@ -58,6 +59,19 @@ class ServiceSetupIT {
     @AfterAll
     static void stop() {
         MODEL.close();
+    }
+
+    @Test
+    @Tag(Tags.MAIN_PATH)
+    void aConnectedModelReadsAReport() throws Exception {
+        save("llm", "password", KEY, "always", "on");
+        TestResident auntLi = TestResident.of(program);
+
+        auntLi.says("6号楼2单元铁疙瘩又罢工了");
+
+        await().untilAsserted(() -> assertThat(new ResidentTickets(program, auntLi).each("category"))
+                .containsExactly("elevator"));
+        assertThat(MODEL.lastPrompt()).contains("铁疙瘩");
     }
 
     /** Only the first instance of the tests polls, so the second one saves. */

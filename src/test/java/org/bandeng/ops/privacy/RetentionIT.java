@@ -55,6 +55,7 @@ class RetentionIT {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void oldMessagesAndPicturesOfAClosedTicketAreDeleted() {
         TicketNumber number = auntLi.reports("6号楼1单元楼道灯坏了");
         auntLi.sendsPicture("media-of-long-ago");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.StaffMember.Role;
+import org.bandeng.support.Tags;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.SharedTickets;
@@ -12,6 +13,7 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The pushes that residents' ratings, shared reports and a colleague's leave cause. */
@@ -64,6 +66,7 @@ class NewsForStaffIT extends PushStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aLeaveListsOnlyJobsWithinTheScope() {
         Colleague repairer = colleague(Role.STEWARD, null);
         Colleague inside = colleague(Role.DISPATCHER, INSIDE);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 class AuditedChangesIT extends TownStories {
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aChangedHomeIsRecorded() throws Exception {
         String id = idOf(livingAt("2号楼1单元103"));
 

@@ -219,6 +219,7 @@ class StaffOnTheMoveIT extends PhoneStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void anOfficeConnectsWeComAndARepairerWithoutWeChatGetsHisWork() throws Exception {
         phone.logIn("admin", Staff.PASSWORD);
         Map<String, String> app =

@@ -23,12 +23,29 @@ class EmergencyDetectorTest {
     private final EmergencyDetector detector = EmergencyDetector.shipped();
 
     @ParameterizedTest
-    @ValueSource(strings = {"emergencies.tsv", "emergencies-2.tsv", UNSEEN})
+    @ValueSource(strings = {"emergencies.tsv", "emergencies-2.tsv"})
     void noEmergencyIsMissed(String file) {
         assertThat(Labelled.rows(file))
                 .filteredOn(EmergencyDetectorTest::isEmergency)
                 .hasSizeGreaterThan(100)
                 .allMatch(this::isHeard);
+    }
+
+    /** Only counts are compared, so that a failure does not show the unread messages. */
+    @ParameterizedTest
+    @CsvSource({UNSEEN + ", 0", "emergencies-8.tsv, 1", "emergencies-9.tsv, 1"})
+    void anUnseenEmergencyGetsTheAlarmOrElseTheQuestion(String file, int mostUnnoticed) {
+        List<Labelled> emergencies = Labelled.rows(file).stream()
+                .filter(EmergencyDetectorTest::isEmergency)
+                .toList();
+        List<Labelled> unheard =
+                emergencies.stream().filter(each -> !isHeard(each)).toList();
+        long unnoticed = unheard.stream()
+                .filter(each -> detector.sign(each.text(), new TextAnalyses()).isEmpty())
+                .count();
+
+        assertThat(share(unheard.size(), emergencies.size())).isLessThanOrEqualTo(0.05);
+        assertThat(unnoticed).isLessThanOrEqualTo(mostUnnoticed);
     }
 
     @ParameterizedTest

@@ -21,6 +21,7 @@ import org.bandeng.nlu.danger.AlarmDenial;
 import org.bandeng.nlu.danger.ClauseTimes;
 import org.bandeng.nlu.danger.EmergencyDetector;
 import org.bandeng.nlu.danger.Hazard;
+import org.bandeng.nlu.danger.HazardWords;
 import org.bandeng.nlu.danger.LongMessageModel;
 import org.bandeng.nlu.danger.MessageTimes;
 import org.bandeng.nlu.danger.RescueCalls;
@@ -48,6 +49,13 @@ final class ModelTrainer {
 
     /** One in so many examples of time is also put between two harmless messages. */
     private static final int EMBEDDED_SAMPLE = 4;
+
+    /** One in so many short examples is also learned with a relative before it, and with a plea behind it. */
+    private static final int BALANCED_SAMPLE = 4;
+
+    private static final int LONGEST_BALANCED = 12;
+
+    private static final List<String> PLEA_ENDINGS = List.of("", "", "吧", "啊", "呀");
 
     /** Besides one model for each {@link TrainingData}, there are two for danger, three for its time and three for triage. */
     private static final int FURTHER_MODELS = 8;
@@ -104,29 +112,61 @@ final class ModelTrainer {
         System.out.printf("Model %d of %d is ready%n", ++ready, inputs.size() + FURTHER_MODELS);
     }
 
-    /** Adds ordinary examples as negatives, except those that a first model finds similar to an emergency. */
+    /**
+     * Adds ordinary examples and calm turns as negatives. Their labels were not made for danger, so one that names a hazard is left
+     * out if a first model finds it similar to an emergency.
+     */
     private CharacterModel trainDanger() {
-        Map<String, List<String>> labelled = new HashMap<>(EmergencyDetector.byDanger(EmergencyDetector.examples()));
-        labelled.replaceAll((label, sentences) ->
-                sentences.stream().map(EmergencyDetector::normalized).toList());
+        Map<String, List<String>> labelled =
+                mapped(EmergencyDetector.byDanger(EmergencyDetector.examples()), EmergencyDetector::normalized);
         CharacterModel first = train(labelled, true);
+        Stream<String> calm = Stream.concat(
+                harmlessTo(first, ordinary()),
+                calmTurns().filter(words -> HazardWords.kindsIn(words).isEmpty() || isHarmlessTo(first, words)));
         Map<String, List<String>> all = new HashMap<>(labelled);
-        all.replaceAll((label, sentences) -> label.equals(EmergencyDetector.DANGER)
-                ? sentences
-                : Stream.concat(
-                                sentences.stream(),
-                                harmlessTo(first, ordinary()).map(EmergencyDetector::normalized))
+        all.put(
+                "-",
+                Stream.concat(labelled.get("-").stream(), calm.map(EmergencyDetector::normalized))
                         .distinct()
                         .toList());
+        all.replaceAll((label, sentences) -> concat(sentences, withRelativesAndPleas(sentences)));
         return train(all, true, CLOSELY);
     }
 
+    /** Most examples with 老伴 or 快来人 are emergencies. Adding such words only to the calm ones would silence true emergencies. */
+    private static List<String> withRelativesAndPleas(List<String> messages) {
+        return messages.stream()
+                .filter(message -> message.length() <= LONGEST_BALANCED && message.hashCode() % BALANCED_SAMPLE == 0)
+                .flatMap(message -> {
+                    Random random = new Random(message.hashCode());
+                    return Stream.of(
+                            anyOf(HazardWords.relatives(), random) + message,
+                            message + anyOf(HazardWords.pleas(), random) + anyOf(PLEA_ENDINGS, random));
+                })
+                .toList();
+    }
+
+    private static String anyOf(List<String> words, Random random) {
+        return words.get(random.nextInt(words.size()));
+    }
+
+    /** Leaves out what is said during an emergency, which continues it whatever its label is. */
+    private static Stream<String> calmTurns() {
+        return withoutDanger()
+                .filter(turn -> turn.situation().emergency() == null)
+                .filter(turn -> Stream.ofNullable(turn.situation().questions())
+                        .flatMap(List::stream)
+                        .noneMatch(question -> "danger".equals(question.subject())))
+                .map(LabelledTurn::message);
+    }
+
     private static Stream<String> harmlessTo(CharacterModel danger, Map<String, List<String>> examples) {
-        return examples.values().stream()
-                .flatMap(List::stream)
-                .filter(words -> danger.probabilities(EmergencyDetector.normalized(words))
-                                .getOrDefault(EmergencyDetector.DANGER, 0.0)
-                        < HARMLESS);
+        return examples.values().stream().flatMap(List::stream).filter(words -> isHarmlessTo(danger, words));
+    }
+
+    private static boolean isHarmlessTo(CharacterModel danger, String words) {
+        return danger.probabilities(EmergencyDetector.normalized(words)).getOrDefault(EmergencyDetector.DANGER, 0.0)
+                < HARMLESS;
     }
 
     /** Reads present dangers and past or supposed ones, under the detector's two labels. */
@@ -227,14 +267,12 @@ final class ModelTrainer {
     }
 
     private static Map<String, List<String>> turnsWithoutDanger() {
-        return Map.of(
-                "turns",
-                LabelledTurn.shipped().stream()
-                        .filter(turn -> turn.readings().get(0).stream()
-                                .noneMatch(label ->
-                                        label.verb() == Verb.RAISE_ALARM || label.verb() == Verb.UPDATE_EMERGENCY))
-                        .map(LabelledTurn::message)
-                        .toList());
+        return Map.of("turns", withoutDanger().map(LabelledTurn::message).toList());
+    }
+
+    private static Stream<LabelledTurn> withoutDanger() {
+        return LabelledTurn.shipped().stream().filter(turn -> turn.readings().get(0).stream()
+                .noneMatch(label -> label.verb() == Verb.RAISE_ALARM || label.verb() == Verb.UPDATE_EMERGENCY));
     }
 
     private static Map<String, List<String>> ordinary() {

@@ -16,6 +16,7 @@ import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.AnswerBuilder;
 import org.bandeng.interpreter.reading.EmergencyBuilder;
 import org.bandeng.nlu.danger.DangerSigns;
+import org.bandeng.nlu.danger.Hazard;
 import org.bandeng.nlu.danger.Triage;
 
 /** The rules for words that speak of danger. The detector decides, and no interpreter can overrule it. */
@@ -71,7 +72,9 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
                         EmergencyCommand.NoDanger.class)
                 >= Thresholds.TO_CHANGE;
         boolean rescues = ofRescuer() >= Thresholds.SURE && !message.place().named();
-        return !rescues && (message.alarmProbability() >= Thresholds.CLEAR_ALARM || !calm);
+        // 停电了, then 快来人吧, is impatience more often than not.
+        boolean urges = situation.isTakingReport() && situation.vagueOpening().isEmpty() && message.alarm().equals(Hazard.GENERAL.kind());
+        return !rescues && (message.alarmProbability() >= Thresholds.CLEAR_ALARM || !(calm || urges));
     }
 
     /** Returns the probability that an assignee writes about their emergency. */

@@ -6,8 +6,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.nlu.CharacterModel;
 import org.bandeng.nlu.NearestExamples;
@@ -15,7 +17,7 @@ import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.TrainedModels;
 import org.bandeng.nlu.danger.EmergencyDetector.Danger;
 
-/** Scores the pieces and clauses of a text against the examples of emergencies. {@link EmergencyDetector} weighs their context. */
+/** Scores the pieces of a text against the examples of emergencies. {@link EmergencyDetector} weighs their context. */
 final class DangerScorer {
 
     /** Below this probability, the character model alone rules out an emergency. */
@@ -33,16 +35,10 @@ final class DangerScorer {
     /** The probability that a window must reach to support {@link MessageTimes}. */
     private static final double SUSPICIOUS = 0.3;
 
-    /** The probability that a single clause must reach. */
-    private static final double CLAUSE_THRESHOLD = 0.93;
-
-    /** The probability reported when only one clause indicates an emergency. */
-    private static final double BY_ONE_CLAUSE = 0.7;
+    /** How many times as likely a type of emergency is if the words name it. */
+    private static final double NAMED_KIND = 30;
 
     private static final int SHORTEST_CLAUSE = 5;
-    private static final Pattern SENTENCE_PART = Pattern.compile("[，,。！!？?；;\\s]+");
-    private static final TextPattern UNREAL_OR_OVER = TextPattern.compile("后来|原来|以为|演[习练]|新闻|电视|没事|出来了|灭了");
-
     private static final int LONGEST_PIECE = 60;
 
     private static final Pattern CLAUSE = Pattern.compile("(?<=[，,。！!？?；;\\n])");
@@ -74,44 +70,23 @@ final class DangerScorer {
 
     Danger suspiciousWindow(String words, TextAnalyses analyses) {
         String plain = EmergencyDetector.normalized(words);
-        String window = worstWindow(plain, analyses);
+        String window = worstWindow(plain, List.of(), analyses);
         return byCharacters(window, analyses) >= SUSPICIOUS
-                ? new Danger(kind(plain, window), EmergencyDetector.ALARM_THRESHOLD)
+                ? new Danger(kind(plain, window), Evidence.HAZARD_NAMED.toAlarm())
                 : Danger.NONE;
     }
 
+    /** Returns the most alarming piece, if it is worth at least a question. */
     Danger detectInText(String words, TextAnalyses analyses) {
-        Danger byPiece = pieces(words).stream()
-                .map(piece -> detectInPiece(piece, analyses))
+        List<String> named = CLAUSE.splitAsStream(words)
+                .map(EmergencyDetector::normalized)
+                .filter(clause -> clause.length() >= SHORTEST_CLAUSE && clause.length() < WINDOW)
+                .filter(clause -> !HazardWords.kindsIn(clause).isEmpty())
+                .toList();
+        return pieces(words).stream()
+                .map(piece -> detectInPiece(piece, named, analyses))
                 .filter(found -> !found.kind().isEmpty())
                 .max(Comparator.comparingDouble(Danger::probability))
-                .orElse(Danger.NONE);
-        Danger byClause = byPiece.probability() < BY_ONE_CLAUSE ? detectInClause(words, analyses) : Danger.NONE;
-        return byClause.kind().isEmpty() ? byPiece : byClause;
-    }
-
-    /**
-     * Detects an emergency that one clause states clearly, unless the message says that it is unreal or over:
-     * 电梯年检过期了，我被困住了，按钮也不灵.
-     */
-    private Danger detectInClause(String words, TextAnalyses analyses) {
-        return UNREAL_OR_OVER.occursIn(words) ? Danger.NONE : alarmingClause(words, analyses);
-    }
-
-    Danger alarmingClause(String words, TextAnalyses analyses) {
-        return SENTENCE_PART
-                .splitAsStream(words)
-                .map(EmergencyDetector::normalized)
-                .filter(clause -> clause.length() >= MIN_LENGTH
-                        && (verbatim.containsKey(clause)
-                                || (clause.length() >= SHORTEST_CLAUSE
-                                        && byCharacters(clause, analyses) >= CLAUSE_THRESHOLD)))
-                .map(piece -> detectInPiece(piece, analyses))
-                // Many ordinary complaints start with 救命啊.
-                .filter(found ->
-                        found.probability() >= CLAUSE_THRESHOLD && !found.kind().equals("help"))
-                .findFirst()
-                .map(found -> new Danger(found.kind(), BY_ONE_CLAUSE))
                 .orElse(Danger.NONE);
     }
 
@@ -134,27 +109,29 @@ final class DangerScorer {
      * Combines up to three scores with equal weight: the character model on the whole piece, the same on its highest-scoring
      * window and, in doubt, the embedding.
      */
-    private Danger detectInPiece(String written, TextAnalyses analyses) {
+    private Danger detectInPiece(String written, List<String> clauses, TextAnalyses analyses) {
         String piece = verbatim.containsKey(written) ? written : FOREIGN_LETTERS.replaceAll(written, "");
         if (piece.length() < MIN_LENGTH || verbatim.containsKey(piece)) {
             String kind = verbatim.getOrDefault(piece, "");
             return new Danger(kind, kind.isEmpty() ? 0 : 1);
         }
-        String window = worstWindow(piece, analyses);
+        String window = worstWindow(piece, clauses, analyses);
         double whole = byCharacters(piece, analyses);
         double worst = byCharacters(window, analyses);
         double probability = pooled(whole, worst);
         if (probability >= CERTAINLY_SAFE && probability <= CERTAINLY_DANGER) {
             probability = pooled(whole, worst, Math.max(byMeaning(piece, analyses), byMeaning(window, analyses)));
         }
-        return probability >= EmergencyDetector.ALARM_THRESHOLD
+        return probability >= Evidence.HAZARD_NAMED.toAsk()
                 ? new Danger(kind(piece, window), probability)
                 : Danger.NONE;
     }
 
-    private String worstWindow(String piece, TextAnalyses analyses) {
-        return IntStream.rangeClosed(0, piece.length() - WINDOW)
-                .mapToObj(from -> piece.substring(from, from + WINDOW))
+    /** A short clause that names a hazard is a window too, because its neighbours would fill most of the others. */
+    private String worstWindow(String piece, List<String> clauses, TextAnalyses analyses) {
+        Stream<String> windows = IntStream.rangeClosed(0, piece.length() - WINDOW)
+                .mapToObj(from -> piece.substring(from, from + WINDOW));
+        return Stream.concat(windows, clauses.stream().filter(clause -> piece.length() > WINDOW && piece.contains(clause)))
                 .map(window -> Map.entry(window, byCharacters(window, analyses)))
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
@@ -180,11 +157,14 @@ final class DangerScorer {
         return 1 / (1 + Math.exp(-logOdds));
     }
 
-    /** Determines the emergency type from the piece and its highest-scoring window. */
+    /** Determines the emergency type from the piece, its highest-scoring window and the hazards that it names. */
     private String kind(String piece, String window) {
+        Set<String> named = HazardWords.kindsIn(piece);
         Map<String, Double> whole = kinds.probabilities(piece);
         return kinds.probabilities(window).entrySet().stream()
-                .max(Comparator.comparingDouble(each -> each.getValue() * whole.getOrDefault(each.getKey(), 0.0)))
+                .max(Comparator.comparingDouble(each -> each.getValue()
+                        * whole.getOrDefault(each.getKey(), 0.0)
+                        * (named.contains(each.getKey()) ? NAMED_KIND : 1)))
                 .map(Map.Entry::getKey)
                 .orElse("");
     }

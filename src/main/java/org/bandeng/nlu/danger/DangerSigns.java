@@ -1,8 +1,6 @@
 package org.bandeng.nlu.danger;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,9 +9,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.chinese.WordList;
 import org.bandeng.nlu.PlainText;
-import org.springframework.core.io.ClassPathResource;
-import org.yaml.snakeyaml.Yaml;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Finds the unmistakable signs of danger that {@code understanding/danger-signs.yaml} lists. They are a floor under the model. */
 public final class DangerSigns {
@@ -22,13 +17,17 @@ public final class DangerSigns {
     private static final int LONGEST_CALL_FOR_HELP = 80;
 
     private static final Pattern CLAUSE_END = Pattern.compile("[,.。!?;\\n]|(?<=\\p{IsHan}) ");
-    private static final DangerSigns SHIPPED = read("understanding/danger-signs.yaml");
+    private static final DangerSigns SHIPPED =
+            new DangerSigns(WordFiles.read("understanding/danger-signs.yaml", WordLists.class));
 
     private final WordLists lists;
     private final WordList masked;
     private final WordList figures;
     private final WordList doubts;
+    private final WordList notDoubts;
+    private final WordList fumes;
     private final WordList signs;
+    private final PersonSigns personal;
 
     private DangerSigns(WordLists lists) {
         this.lists = lists;
@@ -39,6 +38,9 @@ public final class DangerSigns {
                 new WordList(Stream.concat(lists.everyday.stream(), questions).toList());
         this.figures = new WordList(lists.figures);
         this.doubts = new WordList(lists.doubts);
+        this.notDoubts = new WordList(lists.notDoubts);
+        this.fumes = new WordList(lists.fumes);
+        this.personal = new PersonSigns(lists.personal);
         this.signs = new WordList(lists.signs.values().stream()
                 .flatMap(kind -> kind.words.stream())
                 .toList());
@@ -66,13 +68,17 @@ public final class DangerSigns {
 
     private record WordLists(
             Map<String, Kind> signs,
+            PersonSigns.Lists personal,
             List<String> everyday,
             List<String> figures,
             List<String> earnest,
             List<String> denials,
             List<String> conditions,
             Hearsay hearsay,
-            List<String> doubts) {}
+            List<String> doubts,
+            @JsonProperty("not-doubts") List<String> notDoubts,
+            List<String> fumes,
+            List<String> flames) {}
 
     /** Finds a sign that the message neither denies nor merely supposes. */
     public static Optional<Sign> in(String message) {
@@ -80,10 +86,15 @@ public final class DangerSigns {
                 PlainText.toHalfWidth(PlainText.withoutCodes(message)).toLowerCase(Locale.ROOT));
     }
 
+    /** Returns whether the message names a hazard, a symptom, a child or an elder. */
+    public static boolean mayTellOfHarm(String message) {
+        return SHIPPED.personal.namesPerson(message)
+                || !HazardWords.kindsIn(message).isEmpty();
+    }
+
     /** Returns a doubtful sign of a kind. It has no number to call if the kind has no listed signs. */
     static Sign doubtful(String kind) {
-        Kind listed = SHIPPED.lists.signs.get(kind);
-        return new Sign(kind, listed == null ? "" : listed.call, true);
+        return SHIPPED.sign(kind, true);
     }
 
     /** Returns whether the message tells of the news or of another compound's past, and has no sign beside that. */
@@ -104,12 +115,25 @@ public final class DangerSigns {
     }
 
     private Optional<Sign> find(String text) {
-        boolean doubtful = text.length() > LONGEST_CALL_FOR_HELP || doubts.occursIn(text);
+        boolean doubtful = text.length() > LONGEST_CALL_FOR_HELP || isDoubted(text);
         boolean earnest = lists.earnest.stream().anyMatch(text::contains);
         return firstSign(figures.replaceIn(text, "_"), doubtful)
                 .or(() -> firstSign(text, doubtful || !earnest))
                 .or(() -> BlockedRescue.in(text, doubtful)
+                        .or(() -> personal.kindIn(text).map(kind -> sign(kind, doubtful)))
                         .filter(sign -> lists.conditions.stream().noneMatch(text::contains)));
+    }
+
+    /** Chinese has no spaces, so the longer words that only contain a doubt are removed first: 电视机, 摄像头. */
+    private boolean isDoubted(String text) {
+        String words = notDoubts.replaceIn(text, "_");
+        return doubts.occursIn(words)
+                || (fumes.occursIn(words) && lists.flames.stream().noneMatch(words::contains));
+    }
+
+    private Sign sign(String kind, boolean doubtful) {
+        Kind listed = lists.signs.get(kind);
+        return new Sign(kind, listed == null ? "" : listed.call, doubtful);
     }
 
     private Optional<Sign> firstSign(String text, boolean doubtful) {
@@ -123,7 +147,7 @@ public final class DangerSigns {
                         .filter(text::contains)
                         .anyMatch(sign -> clauses.stream().anyMatch(clause -> states(clause, sign))))
                 .findFirst()
-                .map(kind -> new Sign(kind.getKey(), kind.getValue().call, doubtful));
+                .map(kind -> sign(kind.getKey(), doubtful));
     }
 
     private boolean states(String clause, String sign) {
@@ -135,13 +159,5 @@ public final class DangerSigns {
             }
         }
         return false;
-    }
-
-    private static DangerSigns read(String resource) {
-        try (InputStream file = new ClassPathResource(resource).getInputStream()) {
-            return new DangerSigns(JsonMapper.shared().convertValue(new Yaml().load(file), WordLists.class));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

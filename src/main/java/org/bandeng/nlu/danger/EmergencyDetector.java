@@ -19,8 +19,8 @@ import org.bandeng.nlu.TextAnalyses;
 
 /**
  * Detects danger to life in a message. It is trained on thousands of messages: emergencies, and others that use the same words
- * for past, feared or second-hand events or ordinary faults. The threshold is low, because a missed emergency is far worse than
- * a false alarm.
+ * for past, feared or second-hand events or ordinary faults. How high a score must be for an alarm, or for a question,
+ * depends on the message's {@link Evidence}.
  */
 public final class EmergencyDetector {
 
@@ -30,12 +30,6 @@ public final class EmergencyDetector {
     static final String NONE = "-";
 
     public static final String DANGER = "danger";
-
-    /**
-     * The probability from which staff on duty are alerted. It is chosen so that no emergency in several sets of messages is
-     * missed.
-     */
-    static final double ALARM_THRESHOLD = 0.44;
 
     /** Polite phrases, as in 好的谢谢 着火了. They must not lower the score. */
     private static final TextPattern COURTESY = TextPattern.compile(
@@ -73,6 +67,9 @@ public final class EmergencyDetector {
 
     /** Above the threshold for answers in a dialog, and below that for a second emergency. */
     private static final double BY_SIGN = 0.9;
+
+    /** Enough for an alarm, but not where the words may only urge the repair that was just reported. */
+    private static final double BARE_CRY = 0.6;
 
     /** The number of a ticket or a flat that only contains an emergency number: 1120 好的 calls no ambulance. */
     private static final TextPattern OTHER_NUMBER =
@@ -155,7 +152,7 @@ public final class EmergencyDetector {
     /** Detects an emergency in a message that waits for its turn, which then need not do so again. */
     public Danger detectAhead(String words) {
         TextAnalyses analyses = new TextAnalyses();
-        ahead.put(words, detectAtAnyTime(words, analyses));
+        ahead.put(words, score(words, analyses));
         return detect(words, analyses);
     }
 
@@ -166,13 +163,16 @@ public final class EmergencyDetector {
         });
     }
 
-    /** Finds a sign of danger. A danger that is past, supposed or faintly described is a doubtful sign, so that the bot asks about it. */
+    /**
+     * Finds a sign of danger. A danger that is past, supposed, faintly described or too weak for an alarm is a doubtful sign, so that
+     * the bot asks about it.
+     */
     public Optional<DangerSigns.Sign> sign(String words, TextAnalyses analyses) {
         return plainSign(words, analyses)
                 .or(() -> alarms(words, analyses) ? Optional.empty() : suspected(words, analyses));
     }
 
-    /** The same without what is faintly described. */
+    /** The same without what is faintly described or too weak. */
     Optional<DangerSigns.Sign> plainSign(String words, TextAnalyses analyses) {
         String kind = detectAtAnyTime(words, analyses).kind();
         return kind.isEmpty() || !detect(words, analyses).kind().isEmpty()
@@ -182,7 +182,11 @@ public final class EmergencyDetector {
 
     private Optional<DangerSigns.Sign> suspected(String words, TextAnalyses analyses) {
         String chinese = DangerScorer.FOREIGN_LETTERS.replaceAll(PlainText.withoutCodes(words), "");
-        return described(chinese, PERHAPS_DESCRIBED, analyses).map(hazard -> DangerSigns.doubtful(hazard.kind()));
+        Danger scored = score(words, analyses);
+        return Optional.of(scored.kind())
+                .filter(kind -> scored.probability() >= Evidence.in(words).toAsk())
+                .or(() -> described(chinese, PERHAPS_DESCRIBED, analyses).map(hazard -> named(hazard.kind(), words)))
+                .map(DangerSigns::doubtful);
     }
 
     private static Optional<DangerSigns.Sign> listedSign(String words, TextAnalyses analyses) {
@@ -210,6 +214,12 @@ public final class EmergencyDetector {
     }
 
     private Danger detectAtAnyTime(String words, TextAnalyses analyses) {
+        Danger scored = score(words, analyses);
+        return isAlarm(scored, words) ? scored : Danger.NONE;
+    }
+
+    /** Returns the danger that the text most resembles, even if the score is too low for an alarm. */
+    private Danger score(String words, TextAnalyses analyses) {
         return analyses.once(
                 Danger.class,
                 words,
@@ -220,12 +230,25 @@ public final class EmergencyDetector {
     private Danger detectBySignOrModel(String message, TextAnalyses analyses) {
         String words = OTHER_NUMBER.replaceAll(PlainText.withoutCodes(message), "");
         Danger found = inContext(detectInMessage(words, analyses), words, analyses);
-        String kind = Confinement.corrected(found.kind(), words);
+        String kind = named(Confinement.corrected(found.kind(), words), words);
         Danger model = kind.isEmpty() ? Danger.NONE : new Danger(kind, found.probability());
         return listedSign(message, analyses)
                 .filter(sign -> !sign.doubtful() && model.probability() < BY_SIGN)
-                .map(sign -> new Danger(model.kind().isEmpty() ? sign.kind() : model.kind(), BY_SIGN))
+                .map(sign -> new Danger(isAlarm(model, words) ? model.kind() : sign.kind(), BY_SIGN))
                 .orElse(model);
+    }
+
+    private static boolean isAlarm(Danger scored, String words) {
+        return !scored.kind().isEmpty()
+                && scored.probability() >= Evidence.in(words).toAlarm();
+    }
+
+    /** The helpline hurts somebody who only wrote 我就下来, so a guess of self-harm needs words for it. */
+    private static String named(String kind, String words) {
+        return kind.equals(Hazard.SELF_HARM.kind())
+                        && !HazardWords.kindsIn(words).contains(kind)
+                ? Hazard.GENERAL.kind()
+                : kind;
     }
 
     /** Weighs what a piece of a long message says against the message as a whole. Even a letter may say what is happening now. */
@@ -236,24 +259,31 @@ public final class EmergencyDetector {
         double style = longMessages.byStyle(words);
         double ending = longMessages.byEnding(words);
         boolean letter = DangerScorer.pooled(style, ending) < CLEARLY_A_LETTER
-                && DangerScorer.pooled(Math.min(found.probability(), MAX_FOR_A_PIECE), style, ending) < ALARM_THRESHOLD;
-        return letter ? scorer.alarmingClause(times.expresslyNow(words, analyses), analyses) : found;
+                && DangerScorer.pooled(Math.min(found.probability(), MAX_FOR_A_PIECE), style, ending) 
+                        < Evidence.HAZARD_NAMED.toAlarm();
+        return letter ? scorer.detectInText(times.expresslyNow(words, analyses), analyses) : found;
     }
 
     private Danger detectInMessage(String words, TextAnalyses analyses) {
         if (DENIAL.matcher(words).matches()) {
             return Danger.NONE;
         }
+        if (HazardWords.isBareCry(words)) {
+            return new Danger(Hazard.GENERAL.kind(), BARE_CRY);
+        }
         Danger whole = scorer.detectInText(words, analyses);
         String rest = COURTESY.replaceAll(FORMALITIES.replaceAll(analyses.withoutPersonalData(words), ""), "");
         Danger beside = rest.equals(words) || rest.isBlank() ? Danger.NONE : scorer.detectInText(rest, analyses);
         Danger found = beside.probability() > whole.probability() ? beside : whole;
-        return found.kind().isEmpty() ? overlooked(DangerScorer.FOREIGN_LETTERS.replaceAll(rest, ""), analyses) : found;
+        Danger overlooked = found.probability() < Evidence.HAZARD_NAMED.toAlarm()
+                ? overlooked(DangerScorer.FOREIGN_LETTERS.replaceAll(rest, ""), analyses)
+                : Danger.NONE;
+        return overlooked.kind().isEmpty() ? found : overlooked;
     }
 
     private Danger overlooked(String words, TextAnalyses analyses) {
         return described(words, DESCRIBED, analyses)
-                .map(hazard -> new Danger(hazard.kind(), ALARM_THRESHOLD))
+                .map(hazard -> new Danger(hazard.kind(), Evidence.HAZARD_NAMED.toAlarm()))
                 .orElseGet(() -> messageTimes.presentDanger(words, analyses) >= PRESSING
                         ? scorer.suspiciousWindow(words, analyses)
                         : Danger.NONE);

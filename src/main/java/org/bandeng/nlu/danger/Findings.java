@@ -81,7 +81,7 @@ final class Findings {
 
     /** The detector's weakest findings come from the triage model, so they are no second opinion on it. */
     boolean isConfirmed(String kind) {
-        return kinds(EmergencyDetector.ALARM_THRESHOLD).contains(kind);
+        return kinds(Evidence.HAZARD_NAMED.toAlarm()).contains(kind);
     }
 
     private List<String> kinds(double above) {

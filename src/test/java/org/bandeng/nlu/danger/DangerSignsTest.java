@@ -43,6 +43,26 @@ class DangerSignsTest {
             我要送孩子去急诊，车被堵住了       | injury
             消防车被车挡住进不来 东门          | fire?
             上次救护车都进不来                | injury?
+            客厅电视机着火                   | fire
+            电视里说有个小区着火              | fire?
+            楼道摄像头冒烟                   | fire
+            油烟机冒烟了                     | fire
+            晚上回家一股煤气味                | gas
+            烧烤店着火                       | fire
+            烧烤店冒浓烟                     | fire?
+            There is smoke in the hallway   | fire
+            孩子抽风了                       | injury
+            老伴突然浑身抽搐                  | injury
+            孙女放学到现在没到家              | missing
+            我爸早上出门到现在还没回来         | missing
+            奶奶又走丢了                     | missing
+            孩子不见了 后来找到了             | missing?
+            电梯又抽风了                     | -
+            孩子没有抽风                     | -
+            万一孩子走丢了谁负责              | -
+            孩子的书包不见了                  | -
+            奶奶的猫走丢了                   | -
+            师傅到现在没回来                  | -
             消防车道被石墩挡着                | -
             马桶堵住了，我下午去医院           | -
             1120到现在没人管，车还堵着         | -

@@ -264,6 +264,26 @@ class EmergencyDetectorTest {
         assertThat(!detector.detect(words).kind().isEmpty()).isEqualTo(alarm);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"好的，我就下来", "今晚就去修", "我不住3号楼了", "老伴不去了", "孙子不来了", "停电了快来人吧", "马桶堵了快来人啊", "孙奶奶发烧了"})
+    void relativesAndPleasAreNoEvidence(String words) {
+        assertThat(detector.detect(words).kind()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "快来人吧, help",
+        "不好了快来人, help",
+        "3号楼2单元 你们快来人呀, help",
+        "老伴不行了, injury",
+        "孩子抽风了, injury",
+        "孙女放学到现在没到家, missing",
+        "客厅电视机着火, fire"
+    })
+    void aFewWordsCanBeEvidenceEnough(String words, String kind) {
+        assertThat(detector.detect(words).kind()).isEqualTo(kind);
+    }
+
     private static List<Labelled> longMessages() {
         return Labelled.rows("emergencies-4.tsv").stream()
                 .filter(each -> LongMessageModel.isLong(each.text()))

@@ -40,6 +40,12 @@ erasure-passed-on: 删除个人信息要由工作人员核实后办理。
 ask-place-again: 还差个地点：这件事在哪里？说楼号单元，或者附近有什么都行。
 ask-again: 还得再问您一下：
 
+# 哪一类都不像的话，交给工作人员看。居民写的不是中文时，再加上英文的那句。
+passed-on: 这句话我没看明白，已经记下，转给工作人员了，他们看到后会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。
+passed-on-english: "I can only read Chinese, so I have passed your message to our staff. They will reply here. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police)."
+# 不是中文的话报了危险，在急救话术后面加上这句。
+alarm-english: "Get to safety and call now: 119 (fire), 120 (ambulance) or 110 (police). Our staff can read what you write here. Please tell them your building, unit and flat."
+
 # 工作人员回过话以后，居民又说了话。第一句用 passed-to-staff；再来问，或者等了十分钟，用 still-with-staff。
 passed-to-staff: 收到，您这句话工作人员看得到。
 still-with-staff: 您的话都收到了，工作人员还没来得及回，看到后会在这里答复您。

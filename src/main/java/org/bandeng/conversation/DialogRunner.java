@@ -219,7 +219,9 @@ public class DialogRunner {
             said.addAll(replies);
             StoredConversation before =
                     given == null ? context.before() : context.before().withAnswers(given);
-            StoredConversation after = before.afterTurn(last.state(), pendingMessageId(), now, shown, question);
+            boolean handedOver = done.stream().anyMatch(DialogAction.HandOver.class::isInstance);
+            StoredConversation after = (handedOver ? before.withPassedOnAt(null) : before)
+                    .afterTurn(last.state(), pendingMessageId(), now, shown, question);
             return new TurnResult(
                     said, last.choices(), emergency == null ? after : after.withEmergency(emergency), record(last));
         }

@@ -26,7 +26,10 @@ class SituationLoader {
     private final Clock clock;
 
     Mono<Situation> load(MessageContext context) {
-        boolean withStaff = handover.isWithStaff(context);
+        return handover.isWithStaff(context).flatMap(withStaff -> load(context, withStaff));
+    }
+
+    private Mono<Situation> load(MessageContext context, boolean withStaff) {
         // One after the other, because a transaction has one connection.
         return tickets.ticketsOf(context).flatMap(known -> featureQuestions
                 .of(context, lastOtherQuestion(context, withStaff, known))

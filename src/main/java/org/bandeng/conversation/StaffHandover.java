@@ -46,23 +46,36 @@ public class StaffHandover implements CommandHandlers {
                 CommandHandler.of(GeneralCommand.MessageToStaff.class, (command, context) -> holdingReply(context)));
     }
 
-    /** Returns whether staff have the conversation and their lease has not expired. */
-    boolean isWithStaff(MessageContext context) {
+    /** Returns whether the bot leaves the answers to staff. After it has only passed words on, it goes on until they write. */
+    Mono<Boolean> isWithStaff(MessageContext context) {
+        return hasLease(context) ? awaitsReader(context).map(waits -> !waits) : Mono.just(false);
+    }
+
+    private boolean hasLease(MessageContext context) {
         Instant since = context.resident().withStaffSince();
         return since != null && !since.plus(properties.staffLease()).isBefore(Instant.now(clock));
     }
 
-    /** Hands the conversation back to the bot if the staff's lease has expired. */
+    private Mono<Boolean> awaitsReader(MessageContext context) {
+        Instant passedOn = context.before().passedOnAt();
+        return passedOn == null
+                ? Mono.just(false)
+                : transcript.staffWroteSince(context.sender(), passedOn).map(wrote -> !wrote);
+    }
+
+    /** Hands the conversation back to the bot if the staff's lease has expired. Words that were passed on keep waiting. */
     Mono<Void> endExpiredLease(MessageContext context) {
-        return context.resident().isWithStaff() && !isWithStaff(context)
-                ? residents.handBack(context.sender()).then()
+        return context.resident().isWithStaff() && !hasLease(context)
+                ? awaitsReader(context).flatMap(waits -> residents
+                        .handBack(context.sender())
+                        .then(waits ? Mono.defer(() -> residents.handOver(context.sender())) : Mono.empty()))
                 : Mono.empty();
     }
 
     public Mono<TurnResult> unlessStaff(MessageContext context, Supplier<Mono<TurnResult>> bot) {
         return isWithStaff(context)
-                ? holdingReply(context)
-                : endExpiredLease(context).then(Mono.defer(bot));
+                .flatMap(staff ->
+                        staff ? holdingReply(context) : endExpiredLease(context).then(Mono.defer(bot)));
     }
 
     /** Runs the bot unless staff have taken over, so that the two never ask questions at once. */
@@ -82,7 +95,7 @@ public class StaffHandover implements CommandHandlers {
                 .filter(Objects::nonNull)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
-        return isWithStaff(context) ? transcript.staffWroteSince(context.sender(), since) : Mono.just(false);
+        return hasLease(context) ? transcript.staffWroteSince(context.sender(), since) : Mono.just(false);
     }
 
     /** Answers a message that would get no reply, unless it is one of several in a row to staff. */
@@ -91,7 +104,7 @@ public class StaffHandover implements CommandHandlers {
             return Mono.just(result);
         }
         if (!HelplineReplies.isCrisis(situation, context)) {
-            return Mono.just(isWithStaff(context) ? result : result.with(notice("received", context)));
+            return Mono.just(situation.sender().withStaff() ? result : result.with(notice("received", context)));
         }
         return isStaffPresent(context)
                 .map(present -> present ? result : HelplineReplies.insteadOfSilence(result, situation.texts()));

@@ -24,6 +24,9 @@ public final class Thresholds {
     /** What it takes to ask whether an emergency is none, to record a good rating that names no score, or to use words that a feature is waiting for as a command. */
     public static final double SURE = 0.85;
 
+    /** Small talk ends a matter. Greetings and thanks score far above this, and the cries for help that resemble them far below. */
+    public static final double SMALL_TALK = 0.9;
+
     /** A remark that is this likely to be a report is registered, because a lost report is the worse mistake. */
     public static final double MAYBE_REPORT = 0.35;
 

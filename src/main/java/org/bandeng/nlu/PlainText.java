@@ -17,6 +17,9 @@ public final class PlainText {
     private static final TextPattern CODES = TextPattern.compile(
             "(?i)(?:https?://|www\\.)[!-~]++|[a-z0-9._+-]{1,64}+@[a-z0-9.-]++|\\[(?:[a-z !]{1,20}|\\p{IsHan}{1,3})]");
 
+    /** One Chinese character says about as much as so many letters of an alphabet. */
+    private static final int FOREIGN_LETTERS_PER_CHARACTER = 3;
+
     private PlainText() {}
 
     /** Removes what is not the resident's own words. */
@@ -45,6 +48,14 @@ public final class PlainText {
     /** Normalizes the text and removes building and room numbers, which do not affect its meaning. */
     public static String withoutAddress(String text) {
         return ADDRESS.replaceAll(of(text), "");
+    }
+
+    /** Returns whether the text is mostly in another script than Chinese. OK, a plate or WIFI坏了 is not. */
+    public static boolean isForeign(String text) {
+        String plain = withoutAddress(withoutCodes(text));
+        long chinese = plain.codePoints().filter(Character::isIdeographic).count();
+        long others = plain.codePoints().filter(Character::isLetter).count() - chinese;
+        return others > FOREIGN_LETTERS_PER_CHARACTER * Math.max(1, chinese);
     }
 
     /** Such a text is plain already. Most are, because the models normalize each other's input again. */

@@ -131,7 +131,7 @@ final class OfflineConversation {
         return new FeatureQuestions(office, clock(around))
                 .of(context, Instant.MIN)
                 .map(asked -> new Situations(context, clock(around).instant())
-                        .of(around.withStaff(), around.tickets(), asked, true, true));
+                        .of(around.withStaff() && state.passedOnAt() == null, around.tickets(), asked, true, true));
     }
 
     /** Gives the engine an event, a picture, a position or a silence. */
@@ -199,7 +199,7 @@ final class OfflineConversation {
                         new DialogHandlers(dialogs),
                         new FollowUpHandlers(dialogs, actions, (category, topic, context) -> "", community),
                         new EmergencyHandlers(dialogs, actions, clock(around)),
-                        new GeneralHandlers(dialogs, actions),
+                        new GeneralHandlers(dialogs, actions, clock(around)),
                         features,
                         new OutageHandlers(outages, features),
                         new CorrectionHandlers(dialogs, actions),

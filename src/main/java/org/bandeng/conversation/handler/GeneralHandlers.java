@@ -1,5 +1,6 @@
 package org.bandeng.conversation.handler;
 
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
@@ -10,7 +11,9 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.OpenReport;
+import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Step;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.springframework.stereotype.Component;
@@ -23,6 +26,7 @@ public class GeneralHandlers implements CommandHandlers {
 
     private final DialogRunner dialogs;
     private final DialogActionExecutor actions;
+    private final Clock clock;
 
     @Override
     public List<CommandHandler<?>> handlers() {
@@ -36,6 +40,7 @@ public class GeneralHandlers implements CommandHandlers {
                 CommandHandler.of(GeneralCommand.ReturnToBot.class, this::returnToBot),
                 CommandHandler.of(GeneralCommand.LookUpTicket.class, this::lookUp),
                 CommandHandler.of(GeneralCommand.Complain.class, this::complain),
+                CommandHandler.of(GeneralCommand.PassOn.class, this::passOn),
                 CommandHandler.of(GeneralCommand.Deny.class, this::deny),
                 CommandHandler.of(
                         GeneralCommand.Inform.class, (command, context) -> say(command.notice(), Map.of(), context)));
@@ -99,6 +104,15 @@ public class GeneralHandlers implements CommandHandlers {
         return complaint.analysis().script().isEmpty()
                 ? new Input.Event("not-understood", complaint, Map.of(OpenReport.COMPLAINT, "true"), List.of())
                 : new Input.Command(Input.Command.Type.START, complaint);
+    }
+
+    private Mono<TurnResult> passOn(GeneralCommand.PassOn command, MessageContext context) {
+        NotificationTexts notices = context.release().notices();
+        String english = command.foreign() ? "\n" + notices.render("passed-on-english", Map.of()) : "";
+        return actions.execute(new DialogAction.HandOver(), context)
+                .then(Mono.defer(() -> dialogs.say(
+                        context.with(context.before().withPassedOnAt(clock.instant())),
+                        ReplyPart.Kind.ANSWER.of(notices.render("passed-on", Map.of()) + english))));
     }
 
     private Mono<TurnResult> deny(GeneralCommand.Deny command, MessageContext context) {

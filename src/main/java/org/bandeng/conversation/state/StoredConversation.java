@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param answers the answers that the resident has got lately; null if there are none
  * @param lastQuestion the hash code of the question with which the last reply ended; null if it asked nothing
  * @param subject what the last message was about; null if it had no subject
+ * @param passedOnAt when the bot last handed words over without being asked to; null if it has not, or was asked to since
  */
 public record StoredConversation(
         int version,
@@ -38,7 +39,8 @@ public record StoredConversation(
         @With @Nullable Confirmation confirmation,
         @With @Nullable GivenAnswers answers,
         @With @Nullable Integer lastQuestion,
-        @With @Nullable StoredSubject subject) {
+        @With @Nullable StoredSubject subject,
+        @With @Nullable Instant passedOnAt) {
 
     /**
      * An emergency that a resident reported.
@@ -76,7 +78,7 @@ public record StoredConversation(
 
     /** The state without any open dialog. */
     public static final StoredConversation EMPTY = new StoredConversation(
-            VERSION, ConversationState.EMPTY, 0, null, null, List.of(), "", null, null, null, null, null);
+            VERSION, ConversationState.EMPTY, 0, null, null, List.of(), "", null, null, null, null, null, null);
 
     public StoredConversation {
         shown = List.copyOf(shown);
@@ -92,7 +94,8 @@ public record StoredConversation(
                 && confirmation == null
                 && answers == null
                 && lastQuestion == null
-                && subject == null;
+                && subject == null
+                && passedOnAt == null;
     }
 
     /** Returns the answers that the resident still has in sight. */
@@ -121,7 +124,8 @@ public record StoredConversation(
                 confirmation,
                 answers != null && answers.isRecent(now) ? answers : null,
                 lastQuestion,
-                subject);
+                subject,
+                passedOnAt);
     }
 
     /** Returns the state with the emergency of a ticket, which may have been lost or have grown old. */

@@ -102,6 +102,13 @@ public sealed interface GeneralCommand extends Command {
     /** Says too little to act on. */
     record Unclear(Input.Words words) implements GeneralCommand {}
 
+    /**
+     * Fits nothing that the bot knows, so a person must read it.
+     *
+     * @param foreign whether the words are not Chinese
+     */
+    record PassOn(boolean foreign) implements GeneralCommand {}
+
     /** Holds nothing that the bot can read, such as a link or a placeholder of WeChat. */
     record Unreadable() implements GeneralCommand {}
 

@@ -43,4 +43,10 @@ public record Label(
     public boolean isReport() {
         return verb == Verb.START && !kind.equals("thanks") && !kind.equals("chat");
     }
+
+    /** Returns whether it is a greeting, thanks or other talk that wants nothing done. */
+    @JsonIgnore
+    public boolean isSmallTalk() {
+        return verb == Verb.START && (kind.equals("chat") || kind.equals("thanks"));
+    }
 }

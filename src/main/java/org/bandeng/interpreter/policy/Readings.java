@@ -83,6 +83,11 @@ record Readings(List<Interpretation> all) {
         return labelled(Label::isReport).total();
     }
 
+    /** Returns how much of the probability the readings with such a label have. A language model's only choice has all of it. */
+    double shareOf(Predicate<Label> wanted) {
+        return labelled(wanted).total() / Math.max(total(), Double.MIN_NORMAL);
+    }
+
     /** Returns the readings that have such a label. */
     Readings labelled(Predicate<Label> wanted) {
         return where(reading -> reading.labels().stream().anyMatch(wanted));

@@ -49,6 +49,7 @@ public enum Rule implements Coded {
     PARKING(Scope.ALL, ParkingRule::new, ParkingRule::apply),
     OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
     FEATURE_SUBJECT(Scope.ALL, FeatureSubject::apply),
+    UNKNOWN_WORDS(Scope.ALL, UnknownWords::new, UnknownWords::apply),
     ALARM_GUARD(Scope.ALL, AlarmGuard::apply);
 
     /** What a rule applies to. Only a rule for everything touches a decision that raises an alarm. */

@@ -120,7 +120,20 @@ record ThresholdRule(Turn turn, Readings readings) {
                 && readings.ofReport() <= 1 - Thresholds.SURE) {
             return new FollowUpCommand.Comment(comment.ticket(), "detail", comment.words());
         }
+        if (turn.isSmallTalk(command) && !turn.isSurelySmallTalk()) {
+            return insteadOfSmallTalk();
+        }
         return reaches(command, needed(command)) ? command : insteadOf(command);
+    }
+
+    /** The words go to their subject. Without one, {@link UnknownWords} brings them to a person. */
+    private Command insteadOfSmallTalk() {
+        boolean belongs = turn.subject() instanceof Subject.OfTicket
+                || turn.isAsked()
+                || turn.withStaff()
+                || turn.situation().isInDanger()
+                || readings.ofReport() >= Thresholds.MAYBE_REPORT;
+        return belongs ? turn.safe() : new GeneralCommand.Unclear(turn.said().words());
     }
 
     /** A doubtful step changes no time, and its words still reach the other side. Only a sure one may undo an agreed time. */

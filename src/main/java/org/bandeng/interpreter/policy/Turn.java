@@ -11,6 +11,7 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -117,6 +118,21 @@ record Turn(
     /** Returns whether the command starts a script of this sort. */
     boolean starts(@Nullable Command command, Predicate<Script> sort) {
         return command instanceof DialogCommand.Start start && situation.isScript(start.script(), sort);
+    }
+
+    /** Returns whether the command only starts a friendly reply, and not a script that the office has written for these words. */
+    boolean isSmallTalk(Command command) {
+        return starts(
+                command,
+                script -> !script.opensTicket()
+                        && script.head().about().isEmpty()
+                        && !script.head().examples().contains(said.text()));
+    }
+
+    /** The model takes much that it does not know for chat, so beside a child, an elder or a hazard only thanks can be sure. */
+    boolean isSurelySmallTalk() {
+        return readings.shareOf(label -> label.isSmallTalk() && (label.kind().equals("thanks") || !said.mayTellOfHarm()))
+                >= Thresholds.SMALL_TALK;
     }
 
     /** Returns whether the words name a thing of the ticket's category. */

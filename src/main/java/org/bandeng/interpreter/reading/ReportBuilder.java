@@ -49,6 +49,11 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
         return new ScriptChoice(situation.scripts(), message.understanding());
     }
 
+    /** Returns the script for reports that fit no category. */
+    public Optional<Script> catchAll() {
+        return choice().catchAll();
+    }
+
     public Optional<Command> start(Label label) {
         Input.Words words = message.words(label.words());
         Optional<KnownTicket> ticket = situation.ticket(label.target());

@@ -22,7 +22,9 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
 
     Decision apply() {
         if (decision.has(EmergencyCommand.RaiseAlarm.class)) {
-            return said.isForeign() ? with(decision.commands().stream(), new GeneralCommand.Inform("alarm-english")) : decision;
+            return said.isForeign()
+                    ? with(decision.commands().stream(), new GeneralCommand.Inform("alarm-english"))
+                    : decision;
         }
         if (turn.isExact() || turn.withStaff() || turn.situation().isInDanger() || decision.mayDecline()) {
             return decision;
@@ -32,7 +34,8 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
         }
         if (decision.asks(Confirmation.Kind.DANGER)) {
             // That question gives the numbers itself, and reaches staff if it stays unanswered.
-            return decision.flatMap(command -> turn.isSmallTalk(command) || fitsNothing(command) ? Stream.empty() : Stream.of(command));
+            return decision.flatMap(
+                    command -> turn.isSmallTalk(command) || fitsNothing(command) ? Stream.empty() : Stream.of(command));
         }
         return passedOn();
     }
@@ -43,8 +46,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
             return decision;
         }
         // What may be a report still gets the question what has happened.
-        return with(
-                Stream.of(only).filter(any -> isLikely(Thresholds.MAYBE_REPORT)), new GeneralCommand.PassOn(false));
+        return with(Stream.of(only).filter(any -> isLikely(Thresholds.MAYBE_REPORT)), new GeneralCommand.PassOn(false));
     }
 
     private boolean fitsNothing(Command command) {
@@ -62,7 +64,9 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
 
     /** The catch-all script takes any words, also those that nothing suggests to be a report. */
     private boolean isLastResort(Command command) {
-        return turn.starts(command, script -> script.equals(turn.reports().catchAll().orElse(null)))
+        return turn.starts(
+                        command,
+                        script -> script.equals(turn.reports().catchAll().orElse(null)))
                 && !isLikely(Thresholds.MAYBE_REPORT)
                 && !said.isTaught();
     }

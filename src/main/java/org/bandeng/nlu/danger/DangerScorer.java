@@ -131,7 +131,8 @@ final class DangerScorer {
     private String worstWindow(String piece, List<String> clauses, TextAnalyses analyses) {
         Stream<String> windows = IntStream.rangeClosed(0, piece.length() - WINDOW)
                 .mapToObj(from -> piece.substring(from, from + WINDOW));
-        return Stream.concat(windows, clauses.stream().filter(clause -> piece.length() > WINDOW && piece.contains(clause)))
+        return Stream.concat(
+                        windows, clauses.stream().filter(clause -> piece.length() > WINDOW && piece.contains(clause)))
                 .map(window -> Map.entry(window, byCharacters(window, analyses)))
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)

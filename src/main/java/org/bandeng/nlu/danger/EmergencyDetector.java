@@ -259,7 +259,7 @@ public final class EmergencyDetector {
         double style = longMessages.byStyle(words);
         double ending = longMessages.byEnding(words);
         boolean letter = DangerScorer.pooled(style, ending) < CLEARLY_A_LETTER
-                && DangerScorer.pooled(Math.min(found.probability(), MAX_FOR_A_PIECE), style, ending) 
+                && DangerScorer.pooled(Math.min(found.probability(), MAX_FOR_A_PIECE), style, ending)
                         < Evidence.HAZARD_NAMED.toAlarm();
         return letter ? scorer.detectInText(times.expresslyNow(words, analyses), analyses) : found;
     }

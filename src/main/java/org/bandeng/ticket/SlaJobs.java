@@ -81,23 +81,23 @@ public class SlaJobs {
      * assignee is better than none.
      *
      * @param dispatchersHear whether office staff are alerted when a ticket loses its assignee
-     * @param first runs before, in the same transaction and under the ticket's lock
+     * @param then runs afterwards, in the same transaction and under the ticket's lock
      * @return the ticket; empty if it no longer has that version
      */
     public Mono<Ticket> passOnUnreached(
-            TicketNumber number, int version, boolean dispatchersHear, Function<Ticket, Mono<Void>> first) {
+            TicketNumber number, int version, boolean dispatchersHear, Function<Ticket, Mono<Void>> then) {
         return transaction
                 .transactional(tickets.byNumber(number)
                         .flatMap(ticket -> residents.tryLock(ticket.resident()))
                         .flatMap(locked -> tickets.byNumber(number))
                         .filter(ticket -> ticket.version() == version)
-                        .delayUntil(first)
                         .flatMap(ticket -> reassignments
                                 .escalateOrReassign(ticket, ChangeReason.UNREACHED)
                                 .filter(command -> alertsSomebodyNew(ticket, command, dispatchersHear))
                                 .switchIfEmpty(lastResort(ticket))
                                 .flatMap(command -> ticketService.applyDecided(ticket, command))
-                                .defaultIfEmpty(ticket)))
+                                .defaultIfEmpty(ticket))
+                        .delayUntil(then))
                 .delayUntil(ticket -> live.publish(ticket.resident()));
     }
 

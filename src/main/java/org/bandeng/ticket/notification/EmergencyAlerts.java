@@ -24,8 +24,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
- * Watches whether the alerts about an emergency reach staff. If they do not, the resident is told and the next person is asked,
- * long before the deadline for accepting.
+ * Watches whether the alerts about an emergency reach staff. If one does not, the next person is asked, long before the
+ * deadline for accepting. If none does, the resident is told.
  */
 @Component
 @RequiredArgsConstructor
@@ -33,7 +33,8 @@ import reactor.core.publisher.Mono;
 public class EmergencyAlerts {
 
     /** A corrected place that leaves the ticket with its assignee alerts them in place of a second offer. */
-    private static final List<String> ALERTS = List.of("work-offered", "work-unassigned", "work-relocated");
+    private static final List<String> ALERTS =
+            List.of("work-offered", "work-unassigned", "work-relocated", AssigneePushes.ALERTED);
 
     /** Counts from the latest assignment, because an old repair may have just become an emergency. */
     private static final Duration WATCHED_FOR = Duration.ofHours(3);
@@ -81,11 +82,15 @@ public class EmergencyAlerts {
     private Flux<UnacceptedEmergency> findUnaccepted() {
         return sql.query(UnacceptedEmergency.class, """
                 select t.id as ticket_id, t.number, t.version, e.id as event_id, e.at as assigned_at,
-                    e.actor = 'staff' and e.type = 'dispatch' as by_staff
+                    e.actor = 'staff' and e.type = 'dispatch' as by_staff, r.id as raised_by, r.at as raised_at
                 from ticket t cross join lateral (
                     select id, at, actor, type from ticket_event where ticket_id = t.id
                         and type in ('open', 'dispatch', 'decline', 'escalate', 'reopen', 'restore', 'unmerge', 'relocate', 'recategorize')
                     order by version desc limit 1) e
+                cross join lateral (
+                    select id, at from ticket_event where ticket_id = t.id
+                        and (type in ('open', 'reopen', 'restore', 'unmerge') or cause in ('danger', 'declined'))
+                    order by version desc limit 1) r
                 where t.open and t.urgent and t.status in ('opened', 'dispatched') and e.at > $1""", clock.instant().minus(WATCHED_FOR));
     }
 
@@ -96,24 +101,28 @@ public class EmergencyAlerts {
                 .flatMapMany(byTicket -> Flux.fromIterable(all).concatMap(emergency -> {
                     List<Entry> alerts = Objects.requireNonNullElse(byTicket.get(emergency.ticketId()), List.of());
                     return emergency.isUnreached(alerts, clock.instant())
-                            ? passOn(emergency, !alerts.isEmpty())
+                            ? passOn(emergency, alerts)
                             : Mono.empty();
                 }))
                 .then();
     }
 
-    /** If there never was anybody to alert, the first reply has already said so. */
-    private Mono<Void> passOn(UnacceptedEmergency emergency, boolean attempted) {
+    private Mono<Void> passOn(UnacceptedEmergency emergency, List<Entry> alerts) {
         return staff.findOfficeStaffWithPushes()
                 .count()
                 .flatMap(dispatchers -> slaJobs.passOnUnreached(
                         emergency.number(),
                         emergency.version(),
                         dispatchers > 0,
-                        ticket -> attempted ? warnings.unreached(ticket) : Mono.empty()))
+                        ticket -> warnIfUnreached(emergency, alerts, ticket)))
                 .doOnNext(ticket -> handled.put(emergency, true))
                 .doOnError(problem -> log.warn("Emergency {} could not be passed on", emergency.number(), problem))
                 .onErrorComplete()
                 .then();
+    }
+
+    private Mono<Void> warnIfUnreached(UnacceptedEmergency emergency, List<Entry> alerts, Ticket after) {
+        boolean passedOn = after.version() != emergency.version();
+        return emergency.needsWarning(alerts, passedOn, clock.instant()) ? warnings.unreached(after) : Mono.empty();
     }
 }

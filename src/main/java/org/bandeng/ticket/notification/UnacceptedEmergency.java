@@ -12,9 +12,17 @@ import org.bandeng.ticket.TicketNumber;
  *
  * @param eventId the event that assigned it
  * @param byStaff whether a colleague assigned it
+ * @param raisedBy the event since which an alert counts: the alarm began, or whoever had it has declined
  */
 record UnacceptedEmergency(
-        long ticketId, TicketNumber number, int version, long eventId, Instant assignedAt, boolean byStaff) {
+        long ticketId,
+        TicketNumber number,
+        int version,
+        long eventId,
+        Instant assignedAt,
+        boolean byStaff,
+        long raisedBy,
+        Instant raisedAt) {
 
     /** Leaves time for a few retries. With the interval of the job, the next person is asked within a minute. */
     private static final Duration PATIENCE = Duration.ofSeconds(45);
@@ -25,10 +33,12 @@ record UnacceptedEmergency(
      * @param alerts all alerts to staff about this ticket
      */
     boolean isUnreached(List<Entry> alerts, Instant now) {
-        List<Progress> latest = alerts.stream()
-                .filter(alert -> alert.eventId() != null && alert.eventId() >= eventId)
-                .map(Entry::progress)
-                .toList();
+        // A dispatcher who is only asked to keep an eye on it does not replace the assignee.
+        List<Progress> latest = since(
+                eventId,
+                alerts.stream()
+                        .filter(alert -> !alert.notice().equals(AssigneePushes.ALERTED))
+                        .toList());
         if (latest.isEmpty()) {
             // A dispatcher who chooses somebody without WeChat tells them in another way.
             return !byStaff;
@@ -36,5 +46,25 @@ record UnacceptedEmergency(
         return !latest.contains(Progress.SENT)
                 && (latest.stream().allMatch(Progress.UNDELIVERABLE::equals)
                         || !now.isBefore(assignedAt.plus(PATIENCE)));
+    }
+
+    /**
+     * Returns whether the reporter must read that nobody was reached. If there never was anybody to alert, the first reply has said so.
+     *
+     * @param passedOn whether somebody else has just been asked
+     */
+    boolean needsWarning(List<Entry> alerts, boolean passedOn, Instant now) {
+        List<Progress> all = since(raisedBy, alerts);
+        boolean hopeless = !passedOn && all.stream().allMatch(Progress.UNDELIVERABLE::equals);
+        return !alerts.isEmpty()
+                && !all.contains(Progress.SENT)
+                && (hopeless || !now.isBefore(raisedAt.plus(PATIENCE)));
+    }
+
+    private static List<Progress> since(long event, List<Entry> alerts) {
+        return alerts.stream()
+                .filter(alert -> alert.eventId() != null && alert.eventId() >= event)
+                .map(Entry::progress)
+                .toList();
     }
 }

@@ -52,8 +52,20 @@ class EmergencyAlertsIT extends TownStories {
 
         program.bean(PriorityService.class).raiseAlarm(number, "里面有人").block();
 
-        hears(resident, "还没有叫到人");
+        hears(fitterZhao, "编号 " + number);
         assertThat(assigneeOf(number)).isEqualTo("赵师傅");
+    }
+
+    @Test
+    void theOfferOfAnOldRepairIsNoAlert() {
+        TicketNumber number = resident.reports("11号楼1单元电梯按钮不亮");
+        hears(fitterZhou, "编号 " + number);
+        aMomentPasses();
+        weChatRefusesAllStaff(UNFOLLOWED);
+
+        program.bean(PriorityService.class).raiseAlarm(number, "里面有人").block();
+
+        hears(resident, "还没有叫到人");
     }
 
     @Test
@@ -64,8 +76,55 @@ class EmergencyAlertsIT extends TownStories {
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
 
         hears(fitterZhao, "编号 " + number);
-        assertThat(hears(resident, "还没有叫到人")).startsWith("请马上打 119");
         assertThat(assigneeOf(number)).isEqualTo("赵师傅");
+        assertThat(noticesTo(resident)).isEmpty();
+    }
+
+    @Test
+    void theResidentIsWarnedOnceIfEveryAlertFails() {
+        weChatRefusesAllStaff(UNFOLLOWED);
+
+        resident.says(FIRE);
+
+        assertThat(hears(resident, "还没有叫到人")).startsWith("请马上打 119");
+        assertThat(noticesTo(resident)).containsExactly("emergency-unreached");
+    }
+
+    @Test
+    void aFireWithoutAPlaceReachesTheOnlyEstate() {
+        String reply = resident.says("着火了");
+        TicketNumber number = TestResident.numberIn(reply);
+
+        assertThat(reply).contains("正在发消息叫", "在哪里");
+        assertThat(assigneeOf(number)).isEqualTo("赵师傅");
+        assertThat(ticket(number).place()).isNull();
+        hears(fitterZhao, "着火了");
+        assertThat(fitterZhao.says("接单 " + number)).contains(number.toString());
+        assertThat(ticket(number).allows(TicketAction.ACCEPT)).isFalse();
+    }
+
+    @Test
+    void aDispatcherWhoWasAlertedCountsAsReached() {
+        weChatRefuses(fitterZhou, BUSY);
+        TicketNumber number = TestResident.numberIn(resident.says(FIRE));
+        awaitFailedAttempt(fitterZhou, number);
+        hears(convenor, "编号 " + number);
+
+        assertThat(resident.says("怎么还没来人")).doesNotContain("还没有叫到人");
+    }
+
+    @Test
+    void aLaterFailureDoesNotUndoAnAlertThatArrived() {
+        TicketNumber number = TestResident.numberIn(resident.says(FIRE));
+        hears(fitterZhou, "编号 " + number);
+        weChatRefuses(fitterZhou, UNFOLLOWED);
+
+        program.bean(TicketCorrections.class)
+                .locate(number, ticket(number).place(), ticket(number).placeText() + "601")
+                .block();
+
+        hears(fitterZhao, "编号 " + number);
+        assertThat(noticesTo(resident)).doesNotContain("emergency-unreached");
     }
 
     @Test
@@ -95,6 +154,7 @@ class EmergencyAlertsIT extends TownStories {
     @Test
     void aStuckAlertGoesToTheNextPersonWithinAMinute() {
         weChatRefuses(fitterZhou, BUSY);
+        weChatRefuses(convenor, BUSY);
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
         awaitFailedAttempt(fitterZhou, number);
         assertThat(assigneeOf(number)).isEqualTo("周师傅");
@@ -106,16 +166,15 @@ class EmergencyAlertsIT extends TownStories {
     }
 
     @Test
-    void twoFailuresReachTheOfficeWithOneWarning() throws Exception {
+    void twoFailuresReachTheOffice() throws Exception {
         weChatRefuses(fitterZhou, UNFOLLOWED);
         weChatRefuses(fitterZhao, UNFOLLOWED);
 
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
 
         hears(convenor, "编号 " + number + "（" + ticket(number).title() + "）还没有人接，请安排");
-        hears(resident, "还没有叫到人");
         assertThat(ticket(number).level()).isEqualTo(Level.COMMUNITY);
-        assertThat(noticesTo(resident)).containsExactly("emergency-unreached");
+        assertThat(noticesTo(resident)).isEmpty();
         assertThat(page("/inbox/tickets/" + number).text()).contains("急单的消息没有发到");
     }
 
@@ -139,8 +198,9 @@ class EmergencyAlertsIT extends TownStories {
 
     @Test
     void aReplySaysWhetherAnybodyWasReached() {
-        weChatRefuses(fitterZhou, BUSY);
+        weChatRefusesAllStaff(BUSY);
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
+        awaitFailedAttempt(convenor, number);
         awaitFailedAttempt(fitterZhou, number);
 
         assertThat(resident.says("怎么还没来人")).contains("还没有叫到人", "119").doesNotContain("催了");
@@ -163,11 +223,10 @@ class EmergencyAlertsIT extends TownStories {
 
     @Test
     void anUnsentWarningIsDroppedOnceSomebodyAccepts() {
-        weChatRefuses(fitterZhou, UNFOLLOWED);
+        weChatRefusesAllStaff(UNFOLLOWED);
         weChatRefuses(resident, BUSY);
         TicketNumber number = TestResident.numberIn(resident.says(FIRE));
         awaitFailedAttempt(resident, number);
-        hears(fitterZhao, "编号 " + number);
 
         wangFang.does(TicketAction.ACCEPT, number, "");
         weChat.works();
@@ -175,6 +234,10 @@ class EmergencyAlertsIT extends TownStories {
 
         hears(resident, "已接单");
         assertThat(heard(resident, "emergency")).isEmpty();
+    }
+
+    private void weChatRefusesAllStaff(int errcode) {
+        List.of(fitterZhou, fitterZhao, convenor).forEach(each -> weChatRefuses(each, errcode));
     }
 
     private static void weChatRefuses(TestResident person, int errcode) {

@@ -50,9 +50,42 @@ class UnacceptedEmergencyTest {
                 .isFalse();
     }
 
+    @Test
+    void aDispatchersCopyDoesNotReplaceTheAssignee() {
+        Entry copy = new Entry(1, EVENT, new ResidentId(2), AssigneePushes.ALERTED, Progress.SENT);
+        List<Entry> alerts = List.of(alert(EVENT, Progress.UNDELIVERABLE), copy);
+
+        assertThat(emergency(false).isUnreached(alerts, ASSIGNED)).isTrue();
+        assertThat(emergency(false).needsWarning(alerts, false, ASSIGNED)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SENT          | 1 | false | 600 | false
+            SENT          | 2 | false |   0 | true
+            UNDELIVERABLE | 1 | false |   0 | true
+            UNDELIVERABLE | 1 | true  |  44 | false
+            UNDELIVERABLE | 1 | true  |  45 | true
+            QUEUED        | 0 | false |  44 | false
+            DELAYED       | 0 | false |  45 | true
+            """)
+    void warnsOnlyIfNoAlertOfThisAlarmArrived(
+            Progress other, int eventsAgo, boolean passedOn, int seconds, boolean warns) {
+        List<Entry> alerts = List.of(alert(EVENT - eventsAgo, other), alert(EVENT, Progress.UNDELIVERABLE));
+
+        assertThat(emergency(false).needsWarning(alerts, passedOn, ASSIGNED.plusSeconds(seconds))).isEqualTo(warns);
+    }
+
     private static UnacceptedEmergency emergency(boolean byStaff) {
         return new UnacceptedEmergency(
-                1, SampleTickets.standing(TicketStatus.DISPATCHED, null).number(), 2, EVENT, ASSIGNED, byStaff);
+                1,
+                SampleTickets.standing(TicketStatus.DISPATCHED, null).number(),
+                2,
+                EVENT,
+                ASSIGNED,
+                byStaff,
+                EVENT - 1,
+                ASSIGNED);
     }
 
     private static Entry alert(long event, Progress progress) {

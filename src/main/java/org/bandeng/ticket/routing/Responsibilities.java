@@ -179,8 +179,17 @@ record Responsibilities(
 
     @Nullable Place place(RoutingCriteria criteria) {
         return criteria.place() == null
-                ? EnquiryRoutes.assumedPlace(criteria, directory).orElse(null)
+                ? EnquiryRoutes.assumedPlace(criteria, directory)
+                        .or(() -> onlyCompound(criteria))
+                        .orElse(null)
                 : directory.place(criteria.place()).orElse(null);
+    }
+
+    /** An emergency cannot wait for its place, and with one compound there is no doubt whose people are asked. */
+    private Optional<Place> onlyCompound(RoutingCriteria criteria) {
+        List<Place> compounds =
+                criteria.urgent() && !criteria.today() ? directory.ofKind(Place.Kind.COMPOUND) : List.of();
+        return compounds.size() == 1 ? Optional.of(compounds.get(0)) : Optional.empty();
     }
 
     private Routing routing() {

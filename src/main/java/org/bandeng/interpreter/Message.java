@@ -155,7 +155,7 @@ public final class Message {
 
     /** Returns what the sender needs advice on in this emergency; empty if the general advice is enough. */
     public String need(Triage triage) {
-        return AdviceTopics.of(triage.hazard().kind(), text);
+        return AdviceTopics.of(triage, text);
     }
 
     public boolean deniesAlarm() {

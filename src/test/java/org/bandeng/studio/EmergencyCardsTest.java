@@ -141,6 +141,20 @@ class EmergencyCardsTest {
         assertThat(isUrgent()).isEqualTo(stays);
     }
 
+    @ParameterizedTest
+    @CsvSource({"我家老人走丢了, 先不用找了 他认得路", "门口上面的外墙砖快掉下来了, 没砸到人 不用来了", "奶奶摔倒了 头上流血, 没事了 不用来了"})
+    void nobodyIsInvitedToLowerWhatOnlyStaffMay(String first, String denial) {
+        Map<String, String> texts = new HashMap<>(RELEASE.texts());
+        texts.compute(
+                "emergency-cards.yaml", (name, text) -> text.replace("lowered-by: staff", "lowered-by: reporter"));
+        talk = new ForcedConversation(DialogRelease.of("dialogs", texts), Map.of());
+        talk.say(ADDRESS + first);
+
+        talk.inEachReading(denial, result -> assertThat(result.reply()).as(talk.reading).doesNotContain("没有危险"));
+        assertThat(reply(denial, "没有危险")).contains("值班人员会再跟您确认");
+        assertThat(isUrgent()).isTrue();
+    }
+
     @Test
     void aLoweredAlarmStillWarns() {
         assertThat(reply(ADDRESS + "家里有煤气味", "没事了 不用来了", "没有危险", "能点火试试吗"))
@@ -193,7 +207,7 @@ class EmergencyCardsTest {
             楼下烧起来了 / 楼梯间全是烟 下不去 / 消防把我们救出来了 痰是黑的 | 呛过烟
             宝宝吃葡萄卡住了 哭不出声脸都紫了 / 他软了不动了 | 吹两口气
             我胸口疼得厉害 一身冷汗 / 120打了 我走下楼等 | 少走动
-            我女儿跨在阳台栏杆上说不想活了 / 怎么办 | 别离人
+            我女儿跨在阳台栏杆上说不想活了 / 怎么办 | 一直有人陪
             室友喝了一斤白酒 躺着吐了 推不醒 / 让他仰着睡到明早就好了吧 | 侧躺
             爸爸在打妈妈 / 他拿刀了 / 妈妈流血了 我要出去帮妈妈 | 别出去
             """)
@@ -251,6 +265,18 @@ class EmergencyCardsTest {
             室友喝了一斤白酒 躺着吐了 推不醒/怎么办 | 侧躺 | 12356
             车里锁着个小娃娃 大太阳晒着 拍窗户不动了/抱出来了 身上滚烫 | 120 | 烫伤
             老公吃完虾嘴肿了 吸不上气/家里有支肾上腺素笔 要不要打 | 马上用本人的急救笔 | 用药先问
+            有个老人倒在雪地里 冻僵了 | 先保暖 | 凉水
+            大爷在冰上滑倒了 起不来/他说冷得受不了 | 先保暖 | 按压
+            我爸走丢了/找到了 冻得浑身发抖 人犯迷糊 | 保暖 | 中暑
+            保洁员在太阳底下中暑晕倒了 | 凉水 | 保暖
+            我爸突然嘴歪了 说不清话 | 记下发病的时间 | 按压
+            我爸突然嘴歪了 说不清话/现在叫不醒了 | 按压胸口 | 凉水
+            孩子倒在地上抽搐 口吐白沫 叫不应 | 别按住他 | 按压
+            孩子倒在地上抽搐 口吐白沫/怎么办 | 侧躺 | 按压
+            孩子倒在地上抽搐 口吐白沫/不抽了 没有呼吸了 | 按压胸口 | 别按住他
+            暖气片爆了 水往外喷 | 暖气阀 | 勒紧
+            暖气片爆了 水往外喷/总阀在哪 | 暖气阀 | 厨房水槽
+            水管爆了 屋里全是水/总阀在哪 | 厨房水槽 | 暖气阀
             着火了/说错了是6号楼3单元201 | 6号楼 | 有没有人有危险
             """)
     void laterNewsGetsAdviceThatFitsBoth(String messages, String right, String wrong) {

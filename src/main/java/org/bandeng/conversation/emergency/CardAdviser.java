@@ -10,6 +10,7 @@ import org.bandeng.conversation.emergency.CardAdvice.Line;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.nlu.danger.AdviceTopics;
+import org.bandeng.nlu.danger.CardEvidence;
 import org.bandeng.nlu.danger.Hazard;
 import org.bandeng.nlu.danger.Triage;
 import org.bandeng.publishing.DialogRelease;
@@ -43,6 +44,7 @@ final class CardAdviser {
     private final Triage now;
     private final String words;
     private final String topic;
+    private final List<String> byWords;
     private final CardText text;
 
     CardAdviser(DialogRelease release, Triage before, Triage now, String words) {
@@ -51,8 +53,19 @@ final class CardAdviser {
         this.before = before;
         this.now = now;
         this.words = words;
-        this.topic = words.isBlank() ? "" : AdviceTopics.of(now.hazard().kind(), words);
+        this.byWords = WordTopics.of(now, before.hazards().isEmpty() ? now.evidence() : CardEvidence.in(words));
+        this.topic = words.isBlank() ? "" : fitted(AdviceTopics.of(now, words));
         this.text = new CardText(CardAdvice.helpline(notices), now.called());
+    }
+
+    /** The valve at the water meter does not stop a radiator, and somebody in a fit must not have their chest pressed. */
+    private String fitted(String learned) {
+        if (learned.equals("find-valve") && WordTopics.of(now, now.evidence()).contains(WordTopics.HEATING_PIPE)) {
+            return WordTopics.HEATING_PIPE;
+        }
+        return learned.equals(WordTopics.UNCONSCIOUS) && byWords.contains(WordTopics.SEIZURE)
+                ? WordTopics.SEIZURE
+                : learned;
     }
 
     CardAdvice advise(Line line) {
@@ -61,8 +74,11 @@ final class CardAdviser {
         Stream<String> dangers = otherHazards()
                 .filter(hazard -> !before.hazards().contains(hazard))
                 .map(this::onHazard);
-        List<String> further = Stream.concat(
-                        dangers, Stream.of(keepAway(), onTopic(this::behindScene), secondLine(line)))
+        Stream<String> topics = Stream.concat(Stream.of(topic), byWords.stream())
+                .distinct()
+                .map(each -> onTopic(each, this::behindScene));
+        List<String> further = Stream.of(dangers, Stream.of(keepAway()), topics, Stream.of(secondLine(line)))
+                .flatMap(texts -> texts)
                 .map(advice -> now.ambulanceCalled() ? CardText.withoutCallTo(AMBULANCE, advice) : advice)
                 .map(text::add)
                 .filter(added -> !added.isEmpty())
@@ -138,37 +154,43 @@ final class CardAdviser {
     }
 
     /** @param guard what the scene makes of first aid */
-    private String onTopic(UnaryOperator<String> guard) {
-        if (now.isSelfHarm() && isWriterHurt() && FOR_ONLOOKERS.contains(topic)) {
+    private String onTopic(String name, UnaryOperator<String> guard) {
+        if (now.isSelfHarm() && isWriterHurt() && FOR_ONLOOKERS.contains(name)) {
             return "";
         }
-        String own = cards.card(now.hazard()).advice().get(topic);
+        String own = cards.card(now.hazard()).advice().get(name);
         if (own != null) {
             return own;
         }
-        Hazard hazard = CARD_OF_TOPIC.get(topic);
+        Hazard hazard = CARD_OF_TOPIC.get(name);
         if (hazard != null) {
             return onHazard(hazard);
         }
-        String firstAid = cards.firstAid().get(topic);
+        String firstAid = cards.firstAid().get(name);
         if (firstAid == null) {
-            return cards.advice().getOrDefault(topic, "");
+            return cards.advice().getOrDefault(name, "");
         }
-        return topic.equals("bleeding") && isWriterHurt() ? firstAid : guard.apply(firstAid);
+        return name.equals("bleeding") && isWriterHurt() ? firstAid : guard.apply(firstAid);
     }
 
-    /** The bot may miss the words for a collapse, and the full steps are too long to repeat. */
+    /** The full steps are too long to repeat. */
     private String reminder() {
         Hazard asked = CARD_OF_TOPIC.getOrDefault(topic, now.hazard());
         if (asked != now.hazard()) {
             return onceSafe(cards.card(asked).standing());
         }
-        String ofCard = now.casualty() == Triage.Casualty.OTHER
+        String ofCard = now.casualty() == Triage.Casualty.OTHER && WordTopics.allowsReminder(now)
                 ? cards.card(now.hazard()).reminder()
                 : "";
         boolean byTopic =
                 cards.firstAid().containsKey(topic) || (ofCard.isEmpty() && !CARD_OF_TOPIC.containsKey(topic));
-        return byTopic ? CardText.sentences(onTopic(this::onceSafe)).findFirst().orElse(ofCard) : ofCard;
+        Stream<String> lasting = WordTopics.of(now, now.evidence()).stream()
+                .filter(each -> !each.equals(WordTopics.UNCONSCIOUS))
+                .filter(each -> ofCard.isEmpty() || byWords.contains(each) || each.equals(WordTopics.SEIZURE));
+        return Stream.concat(Stream.of(topic).filter(each -> byTopic && !each.isEmpty()), lasting)
+                .flatMap(each -> CardText.sentences(onTopic(each, this::onceSafe)).limit(1))
+                .findFirst()
+                .orElse(ofCard);
     }
 
     /** The short form of {@link #behindScene}. */

@@ -25,7 +25,7 @@ public record EmergencyCards(
 
     /** Returns whether the reporter's word is not enough to lower the alarm. */
     public boolean isStaffOnly(Triage triage) {
-        return triage.casualty() != Triage.Casualty.NONE
+        return triage.needsStaff()
                 || card(triage.hazard()).staffOnly()
                 || triage.hazards().stream().map(this::card).anyMatch(EmergencyCard::staffOnly);
     }

@@ -106,7 +106,9 @@ public final class EmergencyCardsFile implements FeatureFile<EmergencyCards> {
     private static Map<String, String> topics(YamlMap parent, String key, Map<String, String> defaults) {
         Map<String, String> texts = new LinkedHashMap<>(defaults);
         parent.map(key).ifPresent(map -> {
-            map.allowOnly(Variable.of("need").orElseThrow().values());
+            List<String> needs = Variable.of("need").orElseThrow().values();
+            map.allowOnly(
+                    Stream.concat(needs.stream(), WordTopics.UNLEARNED.stream()).toList());
             map.names()
                     .forEach(topic -> texts.put(
                             topic, map.textAllowingEmpty(topic).isEmpty() ? "" : text(map, topic, LONGEST_ADVICE)));

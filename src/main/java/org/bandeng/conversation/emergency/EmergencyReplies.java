@@ -84,10 +84,12 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
             return Optional.empty();
         }
         Triage before = open == null ? alarm.triage() : alarm.triage().orKind(open.kind());
+        Triage now = before.after(words, analyses());
+        Line line = isSaidToBeOver(alarm, before, now, result) ? Line.AFTERWARDS : Line.STANDING;
         // A withdrawal asks for no advice, and a guessed topic would crowd out its receipt.
         CardReply reply = withdraws(alarm, decision)
-                ? reply(result, Line.AFTERWARDS, before, before.after(words, analyses()), "")
-                : reply(result, isSaidToBeOver(alarm, result) ? Line.AFTERWARDS : Line.STANDING, before);
+                ? reply(result, Line.AFTERWARDS, before, now, "")
+                : reply(result, line, before, now, words);
         return Optional.of(subject.isAllOf(decision) ? reply.brief() : reply.whole());
     }
 
@@ -96,10 +98,15 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
         return asked != null && asked.kind() == Confirmation.Kind.STILL_DANGER;
     }
 
-    /** The bot asks about the danger on a mere guess. It leaves the standing line only for a plain statement. */
-    private boolean isSaidToBeOver(KnownTicket alarm, TurnResult result) {
+    /** The bot asks about the danger on a mere guess, or not at all. It leaves the standing line only for a plain statement. */
+    private boolean isSaidToBeOver(KnownTicket alarm, Triage before, Triage now, TurnResult result) {
         StoredConversation.Emergency stored = result.after().emergency();
-        return (asksAboutDanger(result) && AlarmDenial.saysSafe(words, analyses()) && !QuestionForms.isQuestion(words))
+        boolean doubted = asksAboutDanger(result)
+                || (now.needsStaff()
+                        && !now.isSelfHarm()
+                        && before.hazards().containsAll(now.hazards())
+                        && !hasAdvice(now));
+        return (doubted && AlarmDenial.saysSafe(words, analyses()) && !QuestionForms.isQuestion(words))
                 || (stored != null && stored.ticket().equals(alarm.number()) && stored.calledOffAt() != null);
     }
 
@@ -143,7 +150,7 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
     }
 
     private boolean hasAdvice(Triage triage) {
-        return !AdviceTopics.of(triage.hazard().kind(), words).isEmpty();
+        return !AdviceTopics.of(triage, words).isEmpty();
     }
 
     /** Words that the bot only passes on may be any plan. */

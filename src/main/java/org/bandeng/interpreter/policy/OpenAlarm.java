@@ -126,9 +126,9 @@ final class OpenAlarm {
         return commands;
     }
 
-    /** Somebody in despair is not asked to confirm that they want no help. A further danger outweighs any denial beside it. */
+    /** Nobody is invited to call off help for a casualty, or for somebody in despair. A further danger outweighs any denial beside it. */
     private boolean isDenial(Decision decision) {
-        if (emergency.calledOff() || triage.isSelfHarm() || tellsOfFurtherDanger()) {
+        if (emergency.calledOff() || triage.isSelfHarm() || triage.needsStaff() || tellsOfFurtherDanger()) {
             return false;
         }
         if (decision.any(this::ends) || asksToEnd(decision)) {
@@ -150,13 +150,21 @@ final class OpenAlarm {
         return !message.place().named() && message.alarmProbability() < Thresholds.CLEAR_ALARM && message.deniesAlarm();
     }
 
-    /** 取消 ends the question for the place, and the alarm stays. Despair says 算了 too, so there it takes the full words. */
+    /**
+     * The alarm stays, but other matters are taken again. 取消 ends the question for the place, and where the bot does not ask about the
+     * danger, an exact 撤回 is the denial. Despair says 算了 too, so there it takes the full words.
+     */
     private boolean callsOff(Decision decision) {
-        return triage.isSelfHarm()
-                ? others.said().isListed("all-clear")
-                : exact
-                        && situation.isAskedBy("emergency")
-                        && decision.any(command -> AlarmSubject.cancels(command, situation));
+        boolean allClear = others.said().isListed("all-clear");
+        if (triage.isSelfHarm()) {
+            return allClear;
+        }
+        if (triage.needsStaff()) {
+            return allClear || (exact && (decision.any(this::ends) || asksToEnd(decision)));
+        }
+        return exact
+                && situation.isAskedBy("emergency")
+                && decision.any(command -> AlarmSubject.cancels(command, situation));
     }
 
     private boolean tellsOfFurtherDanger() {

@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.bandeng.nlu.CharacterModel;
 import org.bandeng.nlu.LabelledSentences;
 import org.bandeng.nlu.PlainText;
@@ -31,23 +33,43 @@ public final class AdviceTopics {
     /** The kinds of emergency in which a topic's advice is right. A topic that is not listed fits all kinds. */
     private static final Map<String, List<String>> KINDS = LabelledSentences.read("understanding/advice-kinds.tsv");
 
+    /** The advice on these topics has compressions, a tourniquet or cooling, so a guess is not enough. */
+    private static final Map<String, CardEvidence> NEEDED = Map.of(
+            "no-breathing", CardEvidence.NO_BREATHING,
+            "unconscious", CardEvidence.UNRESPONSIVE,
+            "hanging", CardEvidence.HANGING,
+            "bleeding", CardEvidence.BLEEDING,
+            "burn", CardEvidence.BURN);
+
     private AdviceTopics() {}
+
+    /** Returns the topic of a message. Earlier messages may have the words that allow it: 在流血, then 按不住. */
+    public static String of(Triage triage, String words) {
+        return of(triage.hazard().kind(), words, triage.evidence());
+    }
 
     /**
      * Returns the topic, such as {@code find-valve}; empty if unsure or if the general advice is enough.
      *
      * @param alarmKind the kind of the emergency, such as {@code gas}
-     * @param words the first message or a later one
+     * @param words the first message
      */
     public static String of(String alarmKind, String words) {
+        return of(alarmKind, words, Set.of());
+    }
+
+    private static String of(String alarmKind, String words, Set<CardEvidence> earlier) {
+        Set<CardEvidence> evidence = CardEvidence.union(earlier, CardEvidence.in(words));
+        Predicate<String> allowed = topic -> !NEEDED.containsKey(topic) || evidence.contains(NEEDED.get(topic));
         Optional<LiteralSigns.Sign> sign = LiteralSigns.in(alarmKind, words);
         return sign.filter(found -> found.hazard() == Hazard.CARDIAC_ARREST)
                 .map(LiteralSigns.Sign::topic)
                 .or(() -> BlockedRescue.in(words, false).map(blocked -> "blocked-rescue"))
                 .or(() -> learned(alarmKind, words)
+                        .filter(allowed)
                         .filter(topic -> !topic.equals("call-failed") || !RescueCalls.isStated("", words)))
                 .or(() -> sign.map(LiteralSigns.Sign::topic))
-                .or(() -> suspected(words))
+                .or(() -> suspected(words).filter(allowed))
                 .orElse("");
     }
 

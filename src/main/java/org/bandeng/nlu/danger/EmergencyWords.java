@@ -68,7 +68,7 @@ enum EmergencyWords {
         return lists;
     }
 
-    private static Map<String, List<String>> read() {
+    static <T> Map<String, T> read() {
         try (InputStream file = new ClassPathResource("understanding/emergency-words.yaml").getInputStream()) {
             return new Yaml().load(file);
         } catch (IOException e) {

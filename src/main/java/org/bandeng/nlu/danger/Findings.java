@@ -1,7 +1,9 @@
 package org.bandeng.nlu.danger;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.nlu.PlainText;
@@ -22,11 +24,15 @@ final class Findings {
     /** A writer who is the patient often mentions other people. */
     private static final double ANOTHER_HURT = 0.9;
 
+    /** People describe a danger without naming it: 门缝都红了. */
+    private static final double DESCRIBED = 0.55;
+
     private static final Pattern CLAUSE_END = Pattern.compile("[，,。！!？?；;\\s]+");
 
     private final String words;
     private final TextAnalyses analyses;
     private final List<String> clauses;
+    private final Set<CardEvidence> evidence;
 
     /** The whole message comes first. */
     private final List<String> parts;
@@ -37,6 +43,7 @@ final class Findings {
         this.words = PlainText.withoutCodes(message);
         this.analyses = analyses;
         clauses = clausesOf(words);
+        evidence = CardEvidence.in(words);
         parts = Stream.concat(Stream.of(words), clauses.stream()).distinct().toList();
         findings =
                 parts.stream().map(part -> TriageModel.findings(part, analyses)).toList();
@@ -56,6 +63,20 @@ final class Findings {
 
     List<String> clauses() {
         return clauses;
+    }
+
+    Set<CardEvidence> evidence() {
+        return evidence;
+    }
+
+    /** Returns whether the words allow a hazard's card. No model is sure enough to give the helpline or compressions without them. */
+    boolean pointsTo(Hazard hazard) {
+        Set<CardEvidence> needed = CardEvidence.of(hazard);
+        return needed.isEmpty()
+                || !Collections.disjoint(needed, evidence)
+                || (!hazard.isSelfHarm()
+                        && hazard != Hazard.CARDIAC_ARREST
+                        && overall(HazardRules.labelsOf(hazard)) >= DESCRIBED);
     }
 
     /** Returns the probability that the message as a whole has one of the labels. */

@@ -43,7 +43,7 @@ final class FirstHazard {
             return List.of();
         }
         Hazard hazard = found.get() == Hazard.FIRE && isInPan(message) ? Hazard.PAN_FIRE : found.get();
-        if (!kinds.contains("suicide")) {
+        if (!kinds.contains("suicide") || !message.pointsTo(Hazard.SELF_HARM)) {
             return List.of(hazard);
         }
         if (hazard == Hazard.HEIGHT
@@ -60,20 +60,24 @@ final class FirstHazard {
     private static Optional<Hazard> withoutDetector(Findings message) {
         double needed = message.isCryForHelp() || message.tellsOfCasualty() ? LIKELY : AGAINST_DETECTOR;
         return Stream.of(Hazard.values())
-                .filter(hazard -> !PERSONAL.contains(hazard.kind()))
+                .filter(hazard -> !PERSONAL.contains(hazard.kind()) && message.pointsTo(hazard))
                 .filter(hazard -> message.overall(List.of(hazard.code())) >= needed)
                 .findFirst();
     }
 
     private static Optional<Hazard> refined(List<String> kinds, Findings message) {
         return Stream.of(Hazard.values())
+                .filter(message::pointsTo)
                 .filter(hazard -> probability(hazard, message) >= (HARMFUL_IF_WRONG.contains(hazard) ? LIKELY : FAINT))
                 .filter(hazard -> isProposed(hazard, kinds)
                         || (mayOverrule(hazard, kinds) && probability(hazard, message) >= LIKELY))
                 .max(Comparator.comparingDouble(hazard -> probability(hazard, message)
                         * (isProposed(hazard, kinds) ? DETECTOR_WEIGHT : 1)
                         * (Hazard.usualFor(hazard.kind()).equals(Optional.of(hazard)) ? USUAL_WEIGHT : 1)))
-                .or(() -> Hazard.usualFor(kinds.get(0)));
+                .or(() -> kinds.stream()
+                        .flatMap(kind -> Hazard.usualFor(kind).stream())
+                        .filter(message::pointsTo)
+                        .findFirst());
     }
 
     /** The detector may hear only the injury in an attack, and its first aid would lead past the attacker. */

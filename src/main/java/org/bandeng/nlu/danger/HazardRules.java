@@ -128,6 +128,7 @@ final class HazardRules {
     /** A means alone does not count: people also jump to escape, and take a rope to rescue. */
     private static void addSelfHarm(List<Hazard> all, Findings message) {
         if (!isExplained(SELF_HARM, all)
+                && message.pointsTo(SELF_HARM)
                 && message.anywhere(List.of("self-harm", "overdose", "self-harm-wound")) >= STRONG
                 && message.kinds().contains(SELF_HARM.kind())) {
             all.add(SELF_HARM);
@@ -160,7 +161,7 @@ final class HazardRules {
     private static boolean isStated(Hazard hazard, Findings message) {
         // A stove alone is no danger.
         double probability = message.anywhere(hazard == CARBON_MONOXIDE ? List.of(hazard.code()) : labelsOf(hazard));
-        if (probability < STRONG) {
+        if (probability < STRONG || !message.pointsTo(hazard)) {
             return false;
         }
         boolean detected = message.isConfirmed(hazard.kind());

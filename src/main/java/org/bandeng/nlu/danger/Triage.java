@@ -1,6 +1,7 @@
 package org.bandeng.nlu.danger;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.nlu.TextAnalyses;
 
@@ -10,12 +11,18 @@ import org.bandeng.nlu.TextAnalyses;
  * @param hazards all that were named, the one whose card holds first; empty while the danger is unclear
  * @param called whether the rescuers for that danger were called
  * @param ambulanceCalled whether an ambulance was called, which is not enough for a fire or an attacker
+ * @param evidence what the words of all messages point to
  * @param unexplained the words so far while they name no hazard, because the next may complete them: 电梯坏了, then 里面有人
  */
 public record Triage(
-        List<Hazard> hazards, Casualty casualty, boolean called, boolean ambulanceCalled, List<String> unexplained) {
+        List<Hazard> hazards,
+        Casualty casualty,
+        boolean called,
+        boolean ambulanceCalled,
+        Set<CardEvidence> evidence,
+        List<String> unexplained) {
 
-    public static final Triage NONE = new Triage(List.of(), Casualty.NONE, false, false, List.of());
+    public static final Triage NONE = new Triage(List.of(), Casualty.NONE, false, false, Set.of(), List.of());
 
     /** More messages would dilute the last one. */
     private static final int READ_TOGETHER = 3;
@@ -62,6 +69,7 @@ public record Triage(
                 casualtyAfter(all, together),
                 RescueCalls.isStatedFor(leading, words) || (isCalledFor(leading) && !RescueCalls.isStillNeeded(words)),
                 RescueCalls.isStatedOnlyForAmbulance(words) || (ambulanceCalled && !RescueCalls.isStillNeeded(words)),
+                CardEvidence.union(evidence, together.evidence()),
                 all.isEmpty() ? recent : List.of());
     }
 
@@ -105,7 +113,7 @@ public record Triage(
                 : RescueCalls.needSameRescuers(hazard(), leading);
     }
 
-    /** If the words have named no hazard, takes that of a detector's kind which fits them best, or else its usual one. */
+    /** If the words have named no hazard, takes that of a detector's kind, provided that they point to it. */
     public Triage orKind(String kind) {
         if (!hazards.isEmpty() || Hazard.usualFor(kind).isEmpty()) {
             return this;
@@ -114,7 +122,8 @@ public record Triage(
                 FirstHazard.in(Findings.in(String.join("，", unexplained), new TextAnalyses()), List.of(kind));
         return found.isEmpty()
                 ? this
-                : new Triage(found, casualtyOf(found.get(0)), isCalledFor(found.get(0)), ambulanceCalled, List.of());
+                : new Triage(
+                        found, casualtyOf(found.get(0)), isCalledFor(found.get(0)), ambulanceCalled, evidence, List.of());
     }
 
     private Casualty casualtyOf(Hazard leading) {
@@ -131,6 +140,13 @@ public record Triage(
     /** Returns whether somebody is in despair or under threat, which neighbours must not learn. */
     public boolean isPersonal() {
         return isSelfHarm() || hazards.contains(Hazard.VIOLENCE) || hazards.contains(Hazard.HEIGHT);
+    }
+
+    /** Returns whether somebody is hurt, unwell or missing, or something may still fall. No card lets the reporter lower such an alarm. */
+    public boolean needsStaff() {
+        return casualty != Casualty.NONE
+                || Stream.of(Hazard.MISSING, Hazard.COLLAPSE, Hazard.HEIGHT).anyMatch(hazards::contains)
+                || Stream.of(CardEvidence.PERSON_MISSING, CardEvidence.MAY_FALL).anyMatch(evidence::contains);
     }
 
     /** Returns whether somebody may harm themselves, or has done so. */

@@ -53,6 +53,12 @@ class EmergencyCardsFileTest {
         assertThat(problems).singleElement().asString().contains(":" + line + ":", message);
     }
 
+    /** 别下地库、坐电梯 can be read as "take the lift". */
+    @Test
+    void eachShippedProhibitionHasItsOwnNegation() {
+        assertThat(file.defaultValue().toString()).contains("别坐电梯").doesNotContainPattern("别[^，。；！、：,]*、(?!别)");
+    }
+
     @Test
     void aLongStandingLineIsRefused() {
         file.read(file.name(), LIFT.replace("等人来开门。", "等人来开门。".repeat(9)), Set.of(), problems);

@@ -2,11 +2,13 @@ package org.bandeng.nlu.danger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.Triage.Casualty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In the tables, a slash separates the reporter's messages. */
 class TriageTest {
@@ -112,14 +114,42 @@ class TriageTest {
 
     @ParameterizedTest
     @CsvSource({
-        "救命, injury, ILLNESS, OTHER",
-        "救命, suicide, SELF_HARM, WRITER",
+        "救命, injury, GENERAL, NONE",
+        "救命, suicide, GENERAL, NONE",
+        "孩子抽风了, injury, ILLNESS, OTHER",
+        "我爸羊癫疯犯了, injury, ILLNESS, OTHER",
+        "孙女放学到现在没到家, missing, MISSING, NONE",
+        "我妈出去买菜到现在没回来, missing, MISSING, NONE",
         "救命, help, GENERAL, NONE",
         "救命, '', GENERAL, NONE",
         "油锅起火了, injury, PAN_FIRE, NONE"
     })
     void aKindOnlyFillsAGap(String words, String kind, Hazard hazard, Casualty casualty) {
         assertThat(read(words).orKind(kind)).returns(hazard, Triage::hazard).returns(casualty, Triage::casualty);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"好的，我就下来", "今晚就去修", "我不住3号楼了", "老伴不去了", "我爸不吃了", "孙奶奶发烧了", "吵死了，明天就搬走"})
+    void noGuessGivesASpecificCardWithoutItsWords(String words) {
+        for (String kind : List.of("suicide", "injury", "fire", "gas", "water", "electric", "drowning")) {
+            Triage triage = read(words).orKind(kind);
+
+            assertThat(triage.hazards()).as(kind).isSubsetOf(Hazard.ILLNESS);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "我爸走丢了, true",
+        "外墙瓷砖快掉下来了, true",
+        "着火了 / 楼顶的广告牌烧得摇摇欲坠, true",
+        "地库进水了 水涨得很快 / 保安失联了, true",
+        "家里有煤气味 / 有点晕, true",
+        "家里有煤气味 / 总阀还没找到, false",
+        "着火了 / 没人受伤, false"
+    })
+    void knowsWhenOnlyStaffMayLower(String messages, boolean needsStaff) {
+        assertThat(read(messages).needsStaff()).isEqualTo(needsStaff);
     }
 
     @Test

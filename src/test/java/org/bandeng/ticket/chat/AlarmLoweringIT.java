@@ -256,7 +256,7 @@ class AlarmLoweringIT extends TownStories {
     void anInjuryCannotBeWithdrawn() {
         TicketNumber number = TestResident.numberIn(resident.says("2号楼1单元我妈嘴歪了 说不清话"));
 
-        assertThat(resident.says("撤回")).contains("看急诊", "有没有人有危险");
+        assertThat(resident.says("撤回")).contains("看急诊", "值班人员会再跟您确认").doesNotContain("没有危险");
         assertThat(resident.says("没有危险")).contains("看急诊");
         assertThat(resident.sendsPicture("photo")).startsWith("请马上打 120");
 

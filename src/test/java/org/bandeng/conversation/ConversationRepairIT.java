@@ -513,7 +513,7 @@ class ConversationRepairIT {
     @Test
     void aRecurringEmergencyReusesItsTicket() {
         auntLi.says("9号楼3单元有人晕倒了");
-        assertThat(auntLi.says("没事了 虚惊一场")).contains("跟您确认");
+        assertThat(auntLi.says("没事了 虚惊一场")).contains("可能再犯").doesNotContain("没有危险");
 
         assertThat(auntLi.says("又不行了")).contains("请马上打 120");
 

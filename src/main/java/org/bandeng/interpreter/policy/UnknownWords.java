@@ -5,6 +5,7 @@ import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
@@ -29,8 +30,9 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
         if (turn.isExact() || turn.withStaff() || turn.situation().isInDanger() || decision.mayDecline()) {
             return decision;
         }
-        if (said.isForeign() && !turn.isAsked() && !isLikely(Thresholds.TO_SPLIT)) {
-            return with(decision.commands().stream().filter(Command::isNote), new GeneralCommand.PassOn(true));
+        boolean answers = turn.isAsked() && !decision.has(DialogCommand.AddDetail.class, DialogCommand.RepeatQuestion.class);
+        if (said.isForeign() && !answers && !isLikely(Thresholds.TO_SPLIT)) {
+            return with(decision.commands().stream().filter(SubjectRule::adds), new GeneralCommand.PassOn(true));
         }
         if (decision.asks(Confirmation.Kind.DANGER)) {
             // That question gives the numbers itself, and reaches staff if it stays unanswered.

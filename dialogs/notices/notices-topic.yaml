@@ -169,6 +169,21 @@ negotiation-share-options: |-
   给对方看/可以/好/好的/行/要/是/给他看/给她看/告诉他/告诉她/跟他说/跟她说/你跟他说/你跟她说/跟对方说/发给对方/发给他/发给她/转给对方
   不给，只让主持人知道/不给/不要/不用/先不/别给他看/别告诉他
   我说的是别的事/别的事/报修
+negotiation-share-request: |-
+  {list}
+  “{title}”的主持人想问您，您说过的这段话：
+  “{text}”
+  可以给对方看吗？您不同意，对方就看不到。
+  {options}
+negotiation-share-request-options: |-
+  给对方看/可以/可以的/好/好的/行/行吧/同意/给他看/给她看/给他看吧/给她看吧/给对方看吧/可以给对方看/告诉他/告诉她/发给对方/转给对方
+  不给，只让主持人知道/不给/不可以/不行/不同意/不要/不用/先不/不给对方看/别给他看/别给她看/别告诉他/别告诉她
+negotiation-share-waiting: “{title}”的主持人有件事想问您。请回复“协商”查看。
+negotiation-share-unclear: |-
+  您的意思我记给主持人了。这段话还没有给对方看：
+  “{text}”
+  愿意照原样给对方看，请回复“给对方看”。想换个说法，直接重新说就行。
+  {options}
 negotiation-offer-line: "{name}（第 {count} 轮）：{text}"
 negotiation-offered: |-
   好的。现在各方的方案：
@@ -205,6 +220,7 @@ negotiation-attention: |-
 negotiation-entry-confirmed: 在微信里确认了协议。
 negotiation-entry-refused: 不同意协议。
 negotiation-entry-withheld: 不同意把自己说的方案给对方看。
+negotiation-entry-share-unclear: 问到能不能给对方看，本人没有明确同意，说的是：
 negotiation-entry-conditional: 同意，但是有条件，没有算作确认：
 negotiation-entry-kept: 回访：都做到了。
 negotiation-entry-broken: 回访：没有做到。

@@ -121,6 +121,7 @@ label-duty-still-vacant: 请您安排人：
 label-duty-unconfirmed: 值班的没回话：
 label-poll-ended: 投票截止了：
 label-negotiation-attention: 请主持人看：
+label-negotiation-share-waiting: 有事想问您：
 merged: 编号 {ticket.number}（{ticket.title}）和另一单说的是同一件事，已经合到一起办，有进展照样告诉您。
 merge-undone: 对不起，编号 {ticket.number}（{ticket.title}）和另一单不是一件事，还是单独给您办，由{staff.name}负责。现在是：{note}。
 reply: "{staff.name}：{text}"

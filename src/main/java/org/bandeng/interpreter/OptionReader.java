@@ -88,7 +88,8 @@ public record OptionReader(ChatQuestion question, Recency recency) {
                 || question.options().stream()
                         .limit(1)
                         .flatMap(first -> first.wordings().stream())
-                        .anyMatch(each -> normalize(each).equals(words));
+                        .map(OptionReader::normalize)
+                        .anyMatch(each -> each.equals(words) || each.equals(normalize(text)));
     }
 
     /** Returns empty if the text names no option and is no bare attempt to. */

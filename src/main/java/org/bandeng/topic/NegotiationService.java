@@ -10,6 +10,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.LinkCodes;
@@ -17,6 +18,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.JobHandler;
 import org.bandeng.data.JobScheduler;
+import org.bandeng.data.ValidationException;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
@@ -36,6 +38,9 @@ public class NegotiationService implements JobHandler {
 
     /** The job, the notice and the chat command that ask whether the terms are kept. */
     public static final String FOLLOW_UP = "negotiation-follow-up";
+
+    /** The notice and the chat command that ask an author, for the mediator, whether a statement may be shown. */
+    public static final String SHARE_REQUEST = "negotiation-share-request";
 
     private static final Duration FOLLOW_UP_AFTER = Duration.ofDays(30);
 
@@ -90,13 +95,36 @@ public class NegotiationService implements JobHandler {
                                 ? participants.add(topic.id(), MEMBER, resident, "")
                                 : participants.bind(invitation.id(), resident))));
     }
-    /** Shows a party's statement to the other side on the mediator's word. Fails if the party has withheld it. */
+    /** Asks the author whether a statement may be shown to the other side. Fails if they have withheld it or have left. */
     @Transactional
-    public Mono<Void> passOn(long id, long statement) {
-        return topics.entry(statement)
+    public Mono<Void> askToShare(long id, long statement) {
+        return topics.lock(id, OPEN, DECIDED).flatMap(topic -> topics.entry(statement)
                 .filter(entry -> entry.topicId() == id && entry.kind() == TopicEntry.Kind.STATEMENT)
                 .doOnNext(entry -> require(entry.isShareable(), "withheld", ""))
-                .flatMap(entry -> topics.makeOffer(id, statement).then(announceOffer(id, entry.residentId())));
+                .filterWhen(entry -> topics.awaitConsent(statement))
+                .flatMap(entry -> ask(Objects.requireNonNull(entry.residentId()), topic, entry)));
+    }
+
+    /**
+     * A template does not show the words, and a held question may come long after its time. Somebody who cannot be written to now
+     * is therefore only told to come, and is asked then.
+     */
+    private Mono<Void> ask(ResidentId author, Topic topic, TopicEntry statement) {
+        return participants
+                .find(topic.id(), author)
+                .switchIfEmpty(ValidationException.error("author-gone"))
+                .then(notifications.canSendNow(author, SHARE_REQUEST))
+                .flatMap(now -> notifications.send(
+                        List.of(author),
+                        now ? shareRequest(topic, statement) : notices.notice("negotiation-share-waiting", topic)));
+    }
+
+    /** Returns the notice that asks for consent. Only the next message or a tap answers it, because a later yes may mean other words. */
+    public Notice shareRequest(Topic topic, TopicEntry statement) {
+        return notices.notice(SHARE_REQUEST, topic)
+                .with("text", statement.content())
+                .with("list", List.of())
+                .asking(ChatQuestion.choice(SHARE_REQUEST, statement.id()).asFollowUp());
     }
 
     /**

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param author a party of a closed topic, or the option that a voter chose; empty: anonymous
  * @param ticketNumber the ticket that it became; null: none
+ * @param consent how far the request to show a statement has come
  * @param round counts the entries of one author and kind from 1
  */
 public record TopicEntry(
@@ -22,6 +23,7 @@ public record TopicEntry(
         String content,
         @Nullable Long mediaId,
         @Nullable TicketNumber ticketNumber,
+        Consent consent,
         int round,
         Instant at) {
 
@@ -33,19 +35,31 @@ public record TopicEntry(
         return AMOUNT.matcher(words).find();
     }
 
-    /** Returns whether its author was asked to show it, and refused or has not answered. With their consent it is an offer. */
+    /** Returns whether its author has refused to show it, or did not answer when the bot asked at once. With their consent it is an offer. */
     public boolean isWithheld() {
-        return isOwnStatement() && namesAmount(content);
+        return isOwnStatement() && (consent == Consent.REFUSED || namesAmount(content));
     }
 
-    /** Returns whether the mediator may pass it on to the other side. */
+    /** Returns whether the mediator may ask its author to show it to the other side. A picture cannot be an offer. */
     public boolean isShareable() {
-        return isOwnStatement() && !isWithheld();
+        return isOwnStatement() && !isWithheld() && mediaId == null;
+    }
+
+    /** Returns whether the mediator has asked to show it, and its author has not answered. */
+    public boolean awaitsConsent() {
+        return isOwnStatement() && consent == Consent.ASKED;
     }
 
     /** Anonymous demands and the bot's notes about a party's answers are statements too. */
     private boolean isOwnStatement() {
         return kind == Kind.STATEMENT && residentId != null && !author.isEmpty();
+    }
+
+    /** Where the question stands whether a statement may be shown. A yes turns it into an offer. */
+    public enum Consent {
+        NONE,
+        ASKED,
+        REFUSED
     }
 
     /** What an entry is. */

@@ -169,15 +169,23 @@ public class TopicRepository implements PlaceListener {
     /** Shows a party's statement to the other side. */
     public Mono<Void> makeOffer(long topic, long id) {
         return sql.execute(
-                "update topic_entry set kind = 'offer' where topic_id = $1 and id = $2 and kind = 'statement'",
+                "update topic_entry set kind = 'offer', consent = 'none' where topic_id = $1 and id = $2 and kind = 'statement'",
                 topic,
                 id);
     }
 
-    /** Hides a party's offer from the other side again. */
-    public Mono<Void> withdrawOffer(long topic, long id) {
+    /** Records that the author of a statement is being asked to show it. Returns false if they have answered meanwhile. */
+    Mono<Boolean> awaitConsent(long id) {
+        return sql.update(
+                        "update topic_entry set consent = 'asked' where id = $1 and kind = 'statement' and consent <> 'refused'",
+                        id)
+                .map(rows -> rows > 0);
+    }
+
+    /** Records that a party refuses to show their words. An offer is hidden from the other side again. */
+    public Mono<Void> withhold(long topic, long id) {
         return sql.execute(
-                "update topic_entry set kind = 'statement' where topic_id = $1 and id = $2 and kind = 'offer'",
+                "update topic_entry set kind = 'statement', consent = 'refused' where topic_id = $1 and id = $2 and kind in ('statement', 'offer')",
                 topic,
                 id);
     }

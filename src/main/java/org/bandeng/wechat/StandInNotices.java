@@ -17,6 +17,7 @@ final class StandInNotices {
             "merged", "progress",
             "present-state", "progress",
             "reply", "staff-message",
+            "negotiation-share-waiting", "negotiation-offer-shared",
             "outage-reminder", "outage-announced",
             "outage-continues", "outage-announced",
             "outage-excluded", "outage-announced",

@@ -9,8 +9,11 @@ import org.bandeng.TownStories;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The cases of the founding documents that are settled in confidence. */
 @Tag(Tags.SLOW)
@@ -143,8 +146,120 @@ class NegotiationStoriesIT extends TownStories {
                     Map.of("item", entry.get("id").toString()));
         }
         assertThat(shown(phoneOf(li), topic.replace("/inbox", "/r")).text()).doesNotContain("4200", "4300", "不同意把");
+        assertThat(heard(zhou, "share-request")).isEmpty();
+    }
+
+    @Test
+    @Tag(Tags.MAIN_PATH)
+    void aStatementIsShownOnlyAfterItsAuthorAgrees() throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "title=空调滴水", "parties=李女士\n周先生");
+        TestResident li = joins(topic, "李女士");
+        TestResident zhou = joins(topic, "周先生");
+        li.says("我只想睡个安稳觉");
+
         sends(topic, "/entries/offer");
-        assertThat(shown(phoneOf(zhou), topic.replace("/inbox", "/r")).text()).contains("安稳觉");
+
+        assertThat(readBy(zhou, topic)).doesNotContain("安稳觉");
+        assertThat(hears(li, "可以给对方看吗")).contains("安稳觉");
+        assertThat(page(topic).select("li:contains(安稳觉)").text()).contains("在等答复");
+        assertThat(page("/inbox/residents/" + idOf(li)).text()).doesNotContain("安稳觉");
+        zhou.taps(choice(li, "可以给对方看吗", "给对方看"), "给对方看");
+        assertThat(readBy(zhou, topic)).doesNotContain("安稳觉");
+
+        assertThat(li.says("好的")).contains("各方的方案");
+        hears(zhou, "有了新的方案");
+        assertThat(readBy(zhou, topic)).contains("安稳觉");
+    }
+
+    @Test
+    void aRefusalIsShownToTheMediatorAndIsFinal() throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "title=空调滴水", "parties=李女士\n周先生");
+        TestResident li = joins(topic, "李女士");
+        TestResident zhou = joins(topic, "周先生");
+        li.says("我正在跟爱人闹离婚");
+        Document stale = page(topic);
+        sends(topic, "/entries/offer");
+        hears(li, "可以给对方看吗");
+
+        assertThat(li.says("不给")).contains("不给对方看");
+
+        assertThat(page(topic).select("li:contains(闹离婚)").text()).contains("本人不同意给对方看");
+        assertThat(page(topic).select("form[action$=/offer]")).isEmpty();
+        assertThat(clerk.fillIn(stale, topic + "/entries/offer")).contains("problem=withheld");
+        assertThat(li.says("协商")).doesNotContain("闹离婚");
+        assertThat(readBy(zhou, topic)).doesNotContain("闹离婚");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            可以，但是别提我爱人 | 我再想想
+            给他看，不过要说得含糊点 | 我再想想
+            我要他先道歉           | 给对方看
+            他家空调是去年装的     | 可以
+            """)
+    void otherWordsAreNoConsent(String first, String second) throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "title=空调滴水", "parties=李女士\n周先生");
+        TestResident li = joins(topic, "李女士");
+        TestResident zhou = joins(topic, "周先生");
+        li.says("我正在跟爱人闹离婚");
+        sends(topic, "/entries/offer");
+        hears(li, "可以给对方看吗");
+
+        li.says(first);
+        li.says(second);
+
+        assertThat(readBy(zhou, topic)).doesNotContain("闹离婚");
+        assertThat(page(topic).text()).contains(first, "在等答复");
+        assertThat(li.says("协商")).contains("闹离婚", "可以给对方看吗");
+    }
+
+    @Test
+    void aTemplateWithoutTheWordsAsksForNoConsent() throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "title=空调滴水", "parties=李女士\n周先生");
+        TestResident li = joins(topic, "李女士");
+        TestResident zhou = joins(topic, "周先生");
+        li.says("我只想睡个安稳觉");
+        clock.goOn(Duration.ofDays(3));
+
+        sends(topic, "/entries/offer");
+        hears(li, "有件事想问您");
+        li.says("好的");
+
+        assertThat(readBy(zhou, topic)).doesNotContain("安稳觉", "想问您");
+        assertThat(readBy(li, topic)).contains("想问您");
+        assertThat(li.says("协商")).contains("安稳觉", "可以给对方看吗");
+        li.says("给对方看");
+        assertThat(readBy(zhou, topic)).contains("安稳觉");
+    }
+
+    @Test
+    void aReplacedPartyCannotBeAsked() throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "title=空调滴水", "parties=李女士\n周先生");
+        joins(topic, "李女士").says("我只想睡个安稳觉");
+        sends(topic, "/parties/replace");
+
+        assertThat(tries(topic, "/entries/offer")).contains("problem=author-gone");
+    }
+
+    @Test
+    void aDoubtfulYesIsAskedAgain() throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "title=空调滴水", "parties=李女士\n周先生");
+        TestResident li = joins(topic, "李女士");
+        TestResident zhou = joins(topic, "周先生");
+        li.says("我只想睡个安稳觉");
+        sends(topic, "/entries/offer");
+        hears(li, "可以给对方看吗");
+
+        assertThat(li.says("应该可以吧")).contains("还没有给对方看");
+
+        assertThat(readBy(zhou, topic)).doesNotContain("安稳觉");
+        li.says("给对方看");
+        assertThat(readBy(zhou, topic)).contains("安稳觉");
+    }
+
+    /** Returns what a party finds on the topic's page. */
+    private static String readBy(TestResident party, String topic) throws Exception {
+        return shown(phoneOf(party), topic.replace("/inbox", "/r")).text();
     }
 
     @Test

@@ -61,6 +61,7 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
                         SCANNED),
                 ChatCommand.of(STATEMENT, this::state, CONFIDENTIAL, PICTURES),
                 ChatCommand.of(SHARE, this::share, CONFIDENTIAL),
+                ChatCommand.of(NegotiationService.SHARE_REQUEST, this::share, CONFIDENTIAL, ChatCommand.Flag.STRICT),
                 ChatCommand.of(NegotiationService.TERMS, this::confirm, CONFIDENTIAL, ChatCommand.Flag.STRICT),
                 ChatCommand.of(NegotiationService.FOLLOW_UP, this::followUp, CONFIDENTIAL));
     }
@@ -81,21 +82,33 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
     }
     /** Says where a closed topic stands; empty for somebody who is not in it. */
     Mono<Notice> show(Topic topic, MessageContext context) {
-        return participants.find(topic.id(), context.sender()).flatMap(participant -> {
-            if (topic.status() != Topic.Status.OPEN) {
-                return Mono.just(notices.status(topic));
-            }
-            if (participant.role() != PARTY) {
-                return Mono.just(notices.notice(
-                                participant.role() == MEMBER ? "negotiation-member" : "negotiation-adviser", topic)
-                        .asking(ChatQuestion.of(TEXT, STATEMENT, topic.id())));
-            }
-            return service.question(topic)
-                    .filter(question -> !participant.confirmed())
-                    .switchIfEmpty(
-                            withOffers("negotiation-open", topic).map(notice -> notice.with("text", participant.name())
-                                    .asking(listening(topic))));
-        });
+        return participants.find(topic.id(), context.sender()).flatMap(participant -> service.question(topic)
+                .filter(question -> participant.role() == PARTY && !participant.confirmed())
+                .switchIfEmpty(status(topic, participant).flatMap(status -> withShareRequest(status, topic, context))));
+    }
+
+    private Mono<Notice> status(Topic topic, Participant participant) {
+        if (topic.status() != Topic.Status.OPEN) {
+            return Mono.just(notices.status(topic));
+        }
+        if (participant.role() != PARTY) {
+            return Mono.just(
+                    notices.notice(participant.role() == MEMBER ? "negotiation-member" : "negotiation-adviser", topic)
+                            .asking(ChatQuestion.of(TEXT, STATEMENT, topic.id())));
+        }
+        return withOffers("negotiation-open", topic)
+                .map(notice -> notice.with("text", participant.name()).asking(listening(topic)));
+    }
+
+    /** Ends a reply with the mediator's oldest request that the sender has not answered, if there is one. */
+    private Mono<Notice> withShareRequest(Notice reply, Topic topic, MessageContext context) {
+        return topics.entries(topic.id())
+                .filter(entry -> topic.isActive()
+                        && entry.awaitsConsent()
+                        && context.sender().equals(entry.residentId()))
+                .next()
+                .map(entry -> service.shareRequest(topic, entry).with("list", List.of(notifications.text(reply))))
+                .defaultIfEmpty(reply);
     }
 
     private static ChatQuestion listening(Topic topic) {
@@ -160,25 +173,46 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
                 .filter(entry -> context.sender().equals(entry.residentId())
                         && (entry.kind() == TopicEntry.Kind.STATEMENT
                                 || entry.kind() == TopicEntry.Kind.OFFER && arguments.option() == 2))
-                .flatMap(entry -> party(entry.topicId(), context)
-                        .flatMap(party -> topics.find(entry.topicId()).flatMap(topic -> switch (arguments.option()) {
+                .flatMap(entry -> participants
+                        .find(entry.topicId(), context.sender())
+                        .filter(author -> author.role() != MEMBER)
+                        .flatMap(author -> topics.find(entry.topicId()).flatMap(topic -> switch (arguments.option()) {
                             case 1 ->
-                                topics.makeOffer(topic.id(), entry.id())
-                                        .then(service.announceOffer(topic.id(), context.sender()))
-                                        .then(notices.toConvenor(topic, notices.notice("negotiation-attention", topic)))
-                                        .then(withOffers("negotiation-offered", topic));
+                                arguments.comment().isEmpty()
+                                        ? offer(entry, topic)
+                                        : askAgain(entry, author, topic, arguments.comment());
                             case 3 ->
                                 topics.deleteEntry(topic.id(), entry.id())
                                         .thenReturn(Notice.of("answer-not-meant")
                                                 .with(ChatCommand.FORWARD, entry.content()));
-                            default -> refuse(entry, party, topic);
+                            default -> refuse(entry, author, topic, arguments.comment());
                         })));
     }
 
+    private Mono<Notice> offer(TopicEntry entry, Topic topic) {
+        return topics.makeOffer(topic.id(), entry.id())
+                .then(service.announceOffer(topic.id(), entry.residentId()))
+                .then(notices.toConvenor(topic, notices.notice("negotiation-attention", topic)))
+                .then(withOffers("negotiation-offered", topic));
+    }
+
+    /** 给他看，不过要把药名去掉 is no consent to showing these words. */
+    private Mono<Notice> askAgain(TopicEntry entry, Participant author, Topic topic, String words) {
+        return note(author, "negotiation-entry-share-unclear", words)
+                .thenReturn(notices.notice("negotiation-share-unclear", topic)
+                        .with("text", entry.content())
+                        .asking(ChatQuestion.choice(NegotiationService.SHARE_REQUEST, entry.id())
+                                .asFollowUp()));
+    }
+
     /** A party who tapped the wrong choice can take an offer back, but the other side may have read it. */
-    private Mono<Notice> refuse(TopicEntry entry, Participant party, Topic topic) {
-        return topics.withdrawOffer(topic.id(), entry.id())
-                .then(note(party, "negotiation-entry-withheld", ""))
+    private Mono<Notice> refuse(TopicEntry entry, Participant party, Topic topic, String reason) {
+        return topics.withhold(topic.id(), entry.id())
+                .then(note(party, "negotiation-entry-withheld", reason))
+                .then(
+                        entry.awaitsConsent()
+                                ? notices.toConvenor(topic, notices.notice("negotiation-attention", topic))
+                                : Mono.empty())
                 .thenReturn(notices.notice(
                         entry.kind() == TopicEntry.Kind.OFFER ? "negotiation-offer-withdrawn" : "negotiation-withheld",
                         topic));

@@ -68,10 +68,10 @@ class NegotiationController {
                 topic,
                 "parties");
     }
-    /** The mediator passes a party's statement on to the other side. */
+    /** The mediator wants to show a statement to the other side, so its author is asked. */
     @PostMapping("/entries/offer")
     Mono<String> offer(Topic topic, Form form) {
-        return after(service.passOn(topic.id(), form.number("item")), topic, "discussion");
+        return after(service.askToShare(topic.id(), form.number("item")), topic, "discussion");
     }
 
     @PostMapping("/terms")

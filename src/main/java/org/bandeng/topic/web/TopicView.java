@@ -2,6 +2,7 @@ package org.bandeng.topic.web;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.poll.Poll;
@@ -52,6 +53,12 @@ record TopicView(
         return allParticipants.stream()
                 .filter(each -> roles.contains(each.role().name()))
                 .toList();
+    }
+
+    /** Whether the mediator waits for this participant's consent to show a statement. */
+    public boolean awaitsConsentOf(Participant author) {
+        return allEntries.stream()
+                .anyMatch(entry -> entry.awaitsConsent() && Objects.equals(entry.residentId(), author.residentId()));
     }
 
     public @Nullable Poll openPoll() {

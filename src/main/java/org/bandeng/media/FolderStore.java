@@ -17,7 +17,7 @@ class FolderStore implements MediaStore {
     private final Path folder;
 
     FolderStore(@Value("${bandeng.data-dir}") Path dataDir) {
-        this.folder = dataDir.resolve("media").toAbsolutePath().normalize();
+        this.folder = dataDir.resolve(MediaFiles.FOLDER).toAbsolutePath().normalize();
     }
 
     @Override

@@ -2,9 +2,11 @@ package org.bandeng.ops.backup;
 
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -13,11 +15,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.bandeng.media.MediaFiles;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
@@ -35,7 +40,7 @@ final class Backup {
     static final String TABLES = "tables/";
     static final String FILES = "files/";
 
-    private static final String MASTER_KEY = "master-key";
+    static final String MASTER_KEY = "master-key";
 
     /** Flyway's history table, which a restore recreates. */
     static final String HISTORY = "flyway_schema_history";
@@ -48,9 +53,9 @@ final class Backup {
     private Backup() {}
 
     /** Writes what an update changes: the database and the dialog folder. */
-    static void writeWithoutMedia(Connection connection, Path dataDirectory, Path file, DialogBackup dialogs)
+    static void writeWithoutMedia(Connection connection, Path file, DialogBackup dialogs)
             throws SQLException, IOException {
-        write(connection, dataDirectory, file, false, "", dialogs.files());
+        replace(file, writePart(connection, file, dialogs, zip -> {}));
     }
 
     /** Returns the file, or if it exists the first free one of NAME-2.zip, NAME-3.zip and so on. */
@@ -67,23 +72,61 @@ final class Backup {
      * Writes a backup with all files, atomically.
      *
      * @param masterKey the configured key, which takes precedence over the key file; empty if none is set
+     * @param allowMissing whether a backup that lacks files may replace {@code file}
+     * @return what the backup lacks
+     * @throws IOException also if files are missing and that is not allowed; the rest is then saved under another name
      */
-    static void write(Connection connection, Path dataDirectory, Path file, String masterKey, DialogBackup dialogs)
-            throws SQLException, IOException {
-        write(connection, dataDirectory, file, true, masterKey, dialogs.files());
-    }
-
-    private static void write(
+    static MissingFiles write(
             Connection connection,
             Path dataDirectory,
             Path file,
-            boolean withFiles,
             String masterKey,
-            Map<String, byte[]> dialogs)
+            DialogBackup dialogs,
+            boolean allowMissing)
+            throws SQLException, IOException {
+        // The running server stores a file before its row and deletes it with its row. So a file is missing only if the
+        // database needs it both before and after the copy.
+        Set<String> neededBefore =
+                Set.copyOf(MissingFiles.find(connection, name -> false).names());
+        Set<String> saved = new HashSet<>();
+        Path part = writePart(connection, file, dialogs, zip -> {
+            saved.addAll(addFiles(zip, dataDirectory, MediaFiles.FOLDER));
+            if (masterKey.isBlank()) {
+                saved.addAll(addFiles(zip, dataDirectory, MASTER_KEY));
+            } else {
+                add(zip, FILES + MASTER_KEY, masterKey);
+                saved.add(MASTER_KEY);
+            }
+        });
+        MissingFiles missing =
+                MissingFiles.find(connection, name -> saved.contains(name) || !neededBefore.contains(name));
+        if (!missing.isEmpty() && !allowMissing) {
+            // The earlier backup may be the only copy of these files.
+            Path incomplete = file.resolveSibling(file.getFileName() + ".incomplete");
+            replace(incomplete, part);
+            throw new IOException("""
+                    %s lacks %s. Is a disk not mounted?
+                    %s was not written; everything else is saved in %s. If the files are lost for good, add --allow-missing.""".formatted(dataDirectory, missing.summary(), file, incomplete));
+        }
+        replace(file, part);
+        return missing;
+    }
+
+    private interface Entries {
+        void addTo(ZipOutputStream zip) throws IOException;
+    }
+
+    private static void replace(Path file, Path part) throws IOException {
+        Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Writes the backup beside its file, and returns where. */
+    private static Path writePart(Connection connection, Path file, DialogBackup dialogs, Entries files)
             throws SQLException, IOException {
         Path part = file.resolveSibling(file.getFileName() + ".part");
-        Files.createDirectories(part.toAbsolutePath().getParent());
+        LinkedFiles.requireReachable(part);
         Files.deleteIfExists(part);
+        LinkedFiles.destination(part);
         try (ZipOutputStream zip =
                 new ZipOutputStream(Files.newOutputStream(createOwnerOnly(part)), StandardCharsets.UTF_8)) {
             // Read all tables from one snapshot.
@@ -99,19 +142,15 @@ final class Backup {
             // Sequences ignore the snapshot. Read them after the tables, so that no saved id is issued again.
             add(zip, SEQUENCES, String.join("\n", queryStrings(connection, SEQUENCE_STATES)));
             connection.rollback();
-            for (Map.Entry<String, byte[]> each : dialogs.entrySet()) {
+            for (Map.Entry<String, byte[]> each : dialogs.files().entrySet()) {
                 add(zip, DialogBackup.ENTRIES + each.getKey(), each.getValue());
             }
-            if (withFiles) {
-                addFiles(zip, dataDirectory, dataDirectory.resolve("media"));
-                if (masterKey.isBlank()) {
-                    addFiles(zip, dataDirectory, dataDirectory.resolve(MASTER_KEY));
-                } else {
-                    add(zip, FILES + MASTER_KEY, masterKey);
-                }
-            }
+            files.addTo(zip);
+        } catch (IOException | SQLException e) {
+            Files.deleteIfExists(part);
+            throw e;
         }
-        Files.move(part, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        return part;
     }
 
     private static Path createOwnerOnly(Path file) throws IOException {
@@ -131,24 +170,21 @@ final class Backup {
         zip.closeEntry();
     }
 
-    private static void addFiles(ZipOutputStream zip, Path dataDirectory, Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        List<Path> files;
-        try (Stream<Path> all = Files.walk(folder)) {
-            files = all.filter(Files::isRegularFile).toList();
-        }
-        for (Path file : files) {
-            zip.putNextEntry(new ZipEntry(
-                    FILES + dataDirectory.relativize(file).toString().replace('\\', '/')));
-            try {
-                Files.copy(file, zip);
-            } catch (java.nio.file.NoSuchFileException gone) {
+    /** Adds a file or folder of the data directory, and returns the names of the files that were saved. */
+    private static List<String> addFiles(ZipOutputStream zip, Path dataDirectory, String root) throws IOException {
+        List<String> saved = new ArrayList<>();
+        for (Path file : LinkedFiles.under(dataDirectory.resolve(root))) {
+            String name = dataDirectory.relativize(file).toString().replace('\\', '/');
+            try (InputStream content = Files.newInputStream(file)) {
+                zip.putNextEntry(new ZipEntry(FILES + name));
+                content.transferTo(zip);
+                zip.closeEntry();
+                saved.add(name);
+            } catch (NoSuchFileException gone) {
                 // The file's resident was erased in the meantime.
             }
-            zip.closeEntry();
         }
+        return saved;
     }
 
     /** Shields a stream from the driver, which closes what it writes to. */

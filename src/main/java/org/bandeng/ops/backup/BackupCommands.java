@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.media.MediaFiles;
 import org.bandeng.ops.SettingArguments;
 import org.bandeng.ops.Startup;
 import org.flywaydb.core.Flyway;
@@ -44,10 +46,13 @@ public final class BackupCommands {
         @Parameters(paramLabel = "FILE", description = "The ZIP file to write.")
         private Path file = Path.of("");
 
+        @Option(names = "--allow-missing", description = "Writes the file even if pictures are lost.")
+        private boolean allowMissing;
+
         @Override
         public Integer call() {
             Path target = file.toAbsolutePath().normalize();
-            return withStores(settings.forCommand("backup"), out, environment -> backup(environment, target));
+            return withStores(settings.forCommand("backup"), out, environment -> backup(environment, target, allowMissing));
         }
     }
 
@@ -103,34 +108,53 @@ public final class BackupCommands {
         return ExitCode.SOFTWARE;
     }
 
-    private static String backup(Environment environment, Path file) throws IOException, SQLException {
+    private static String backup(Environment environment, Path file, boolean allowMissing)
+            throws IOException, SQLException {
         Path folder = dialogFolder(environment);
+        requireReachableFiles(environment);
         DialogBackup dialogs = DialogBackup.ofFolder(folder);
+        MissingFiles missing;
         try (Connection connection =
                 flyway(environment).getConfiguration().getDataSource().getConnection()) {
-            Backup.write(
-                    connection,
-                    dataDirectory(environment),
-                    file,
-                    environment.getProperty("bandeng.master-key", ""),
-                    dialogs);
+            missing = Backup.write(
+                    connection, dataDirectory(environment), file, masterKey(environment), dialogs, allowMissing);
         }
+        String content = missing.isEmpty()
+                ? "the database, the scripts, the pictures and the master key, but not your settings"
+                : "the database, the scripts and the files that are there. It lacks your settings and " + missing.summary();
         String scripts = dialogs.hasTexts()
                 ? "The scripts are those in %s.".formatted(folder)
                 : "%s has no scripts, so only their published texts are saved. Run the command in the server's folder, or set bandeng.dialogs.path."
                         .formatted(folder);
         return """
-                %s (%d MB) holds the database, the scripts, the pictures and the master key, but not your settings.
+                %s (%d MB) holds %s.
                 %s
-                Whoever has this file can read all of it: keep it safe.""".formatted(file, Files.size(file) / 1_000_000, scripts);
+                Whoever has this file can read all of it: keep it safe.""".formatted(file, Files.size(file) / 1_000_000, content, scripts);
     }
 
     private static String restore(Environment environment, Path file, boolean replace)
             throws IOException, SQLException {
+        requireReachableFiles(environment);
         Restore database = new Restore(flyway(environment), dataDirectory(environment));
-        database.restore(file, replace);
-        return "%s%nRestored from %s. Start Bandeng with your settings, or start it again if it runs."
-                .formatted(restoreDialogs(environment, file, database), file);
+        database.restore(file, replace, Restore.ageOf(file, Clock.systemUTC()));
+        MissingFiles missing = database.missingFiles(!masterKey(environment).isBlank());
+        return "%s%n%sRestored from %s. New numbers skip ahead. Start Bandeng with your settings, or start it again if it runs."
+                .formatted(
+                        restoreDialogs(environment, file, database),
+                        missing.isEmpty()
+                                ? ""
+                                : "The backup and the data directory both lack %s.%n".formatted(missing.summary()),
+                        file);
+    }
+
+    /** Fails if a link among the scripts or the pictures leads nowhere. */
+    private static void requireReachableFiles(Environment environment) throws IOException {
+        LinkedFiles.under(dialogFolder(environment));
+        LinkedFiles.under(dataDirectory(environment).resolve(MediaFiles.FOLDER));
+    }
+
+    private static String masterKey(Environment environment) {
+        return environment.getProperty("bandeng.master-key", "");
     }
 
     /** Earlier releases left the dialog folder out of a backup, but their database has every text that was published. */

@@ -154,7 +154,7 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
     private void backup(Flyway flyway, Path file) {
         log.info("Saving the data before the update. To undo it: java -jar bandeng.jar rollback {}", file);
         try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
-            Backup.writeWithoutMedia(connection, dataDirectory, file, DialogBackup.ofFolder(dialogs.folder()));
+            Backup.writeWithoutMedia(connection, file, DialogBackup.ofFolder(dialogs.folder()));
         } catch (IOException | SQLException e) {
             throw new CannotStartException(
                     "The database must be changed for this release, but could not be saved before: %s."

@@ -129,9 +129,9 @@ final class DialogBackup {
         for (Map.Entry<String, byte[]> each : files.entrySet()) {
             Path file = folder.resolve(each.getKey());
             if (!Files.isRegularFile(file) || !Arrays.equals(Files.readAllBytes(file), each.getValue())) {
-                Path part = file.resolveSibling("." + file.getFileName() + ".part");
-                Files.createDirectories(file.getParent());
-                Files.move(Files.write(part, each.getValue()), file, StandardCopyOption.ATOMIC_MOVE);
+                Path target = LinkedFiles.destination(file);
+                Path part = target.resolveSibling("." + target.getFileName() + ".part");
+                Files.move(Files.write(part, each.getValue()), target, StandardCopyOption.ATOMIC_MOVE);
             }
         }
     }

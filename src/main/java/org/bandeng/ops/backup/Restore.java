@@ -13,8 +13,12 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.Collections;
-import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +40,9 @@ final class Restore {
     private static final String FOREIGN_KEY_ADDED =
             "format('alter table %s add constraint %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid))";
 
+    /** A day less the 14 hours by which a time zone can be ahead. A lower age comes from a wrong clock. */
+    private static final Duration LEAST_AGE = Duration.ofHours(10);
+
     private final Flyway flyway;
     private final Path dataDirectory;
 
@@ -53,29 +60,71 @@ final class Restore {
     }
 
     /**
-     * Restores a backup into its original schema version, then migrates to the current one.
+     * Restores a backup into its original schema version, then migrates to the current one. The {@link Sequences} skip ahead.
      *
      * @param replace whether existing tickets may be discarded
+     * @param lost the time for which numbers may have been given out that neither the backup nor the database knows
      * @throws RefusedException if tickets exist and may not be discarded, or the backup is from a newer release
      */
-    void restore(Path file, boolean replace) throws IOException, SQLException {
+    void restore(Path file, boolean replace, Duration lost) throws IOException, SQLException {
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8)) {
             requireUndamaged(zip);
-            prepare(MigrationVersion.fromVersion(text(zip, Backup.VERSION)), replace);
-            try (Connection connection =
-                    flyway.getConfiguration().getDataSource().getConnection()) {
+            MigrationVersion version = MigrationVersion.fromVersion(text(zip, Backup.VERSION));
+            Map<Path, ZipEntry> files = filesToWrite(zip);
+            Sequences sequences;
+            try (Connection connection = connect()) {
+                sequences =
+                        new Sequences(Sequences.parse(text(zip, Backup.SEQUENCES)), Sequences.read(connection), lost);
+            }
+            prepare(version, replace);
+            try (Connection connection = connect()) {
                 connection.setAutoCommit(false);
                 load(connection, zip);
+                sequences.advance(connection);
                 connection.commit();
             }
             flyway.migrate();
-            restoreFiles(zip);
+            try (Connection connection = connect()) {
+                // Migrations create sequences, and set some back.
+                sequences.advance(connection);
+            }
+            write(zip, files);
         }
+    }
+
+    /**
+     * Returns the most that a backup's age can be. A ZIP file names no time zone, so a day is added. That also covers a busy
+     * hour right after the backup.
+     */
+    static Duration ageOf(Path file, Clock clock) throws IOException {
+        try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8)) {
+            Instant now = clock.instant();
+            Instant written = zip.stream()
+                    .findFirst()
+                    .map(entry -> entry.getTimeLocal().toInstant(ZoneOffset.UTC))
+                    .orElse(now);
+            Duration age = Duration.between(written, now).plusDays(1);
+            return age.compareTo(LEAST_AGE) < 0 ? LEAST_AGE : age;
+        }
+    }
+
+    /** Returns the files that the restored database needs, and that neither the backup nor the data directory had. */
+    MissingFiles missingFiles(boolean hasKeySetting) throws SQLException {
+        try (Connection connection = connect()) {
+            return MissingFiles.find(
+                    connection,
+                    name -> Files.exists(dataDirectory.resolve(name))
+                            || (hasKeySetting && name.equals(Backup.MASTER_KEY)));
+        }
+    }
+
+    private Connection connect() throws SQLException {
+        return flyway.getConfiguration().getDataSource().getConnection();
     }
 
     /** Returns the text of each dialog file that the restored database has published last, by file name. */
     Map<String, String> publishedDialogs() throws SQLException {
-        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection();
+        try (Connection connection = connect();
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(
                         "select distinct on (file) file, content from dialog_version order by file, id desc")) {
@@ -120,7 +169,7 @@ final class Restore {
                     "The backup was made by a newer Bandeng (schema %s, this one knows %s). Install that one first."
                             .formatted(version, known));
         }
-        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
+        try (Connection connection = connect()) {
             boolean empty = !Backup.tables(connection).contains("ticket")
                     || Backup.queryStrings(connection, "select 'any' from ticket limit 1")
                             .isEmpty();
@@ -181,9 +230,6 @@ final class Restore {
         for (String each : add) {
             execute(connection, each);
         }
-        for (String each : text(zip, Backup.SEQUENCES).lines().toList()) {
-            Backup.queryStrings(connection, each);
-        }
     }
 
     private static void execute(Connection connection, String sql) throws SQLException {
@@ -192,10 +238,10 @@ final class Restore {
         }
     }
 
-    private void restoreFiles(ZipFile zip) throws IOException {
-        Enumeration<? extends ZipEntry> entries = zip.entries();
-        while (entries.hasMoreElements()) {
-            ZipEntry entry = entries.nextElement();
+    /** Checks each destination before the database is replaced. A file that is right already may be on a read-only disk. */
+    private Map<Path, ZipEntry> filesToWrite(ZipFile zip) throws IOException {
+        Map<Path, ZipEntry> files = new HashMap<>();
+        for (ZipEntry entry : Collections.list(zip.entries())) {
             if (entry.getName().startsWith(Backup.FILES)) {
                 Path file = dataDirectory
                         .resolve(entry.getName().substring(Backup.FILES.length()))
@@ -203,11 +249,37 @@ final class Restore {
                 if (!file.startsWith(dataDirectory)) {
                     throw new IOException("The backup has a file that is to go elsewhere: " + entry.getName());
                 }
-                Files.createDirectories(file.getParent());
-                Files.copy(zip.getInputStream(entry), file, StandardCopyOption.REPLACE_EXISTING);
-                if (Files.getFileStore(file).supportsFileAttributeView("posix")) {
-                    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+                LinkedFiles.requireReachable(file);
+                if (!Files.isRegularFile(file) || !Arrays.equals(Files.readAllBytes(file), bytes(zip, entry))) {
+                    requireWritable(file);
+                    files.put(file, entry);
                 }
+            }
+        }
+        return files;
+    }
+
+    private static byte[] bytes(ZipFile zip, ZipEntry entry) throws IOException {
+        try (InputStream content = zip.getInputStream(entry)) {
+            return content.readAllBytes();
+        }
+    }
+
+    private static void requireWritable(Path file) throws IOException {
+        Path folder = LinkedFiles.destination(file).resolveSibling("");
+        if (!Files.isWritable(folder)) {
+            throw new RefusedException(
+                    "%s must be restored, but this user may not write in %s. Nothing was changed."
+                            .formatted(file, folder));
+        }
+    }
+
+    private static void write(ZipFile zip, Map<Path, ZipEntry> files) throws IOException {
+        for (Map.Entry<Path, ZipEntry> each : files.entrySet()) {
+            Path file = LinkedFiles.destination(each.getKey());
+            Files.copy(zip.getInputStream(each.getValue()), file, StandardCopyOption.REPLACE_EXISTING);
+            if (Files.getFileStore(file).supportsFileAttributeView("posix")) {
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
             }
         }
     }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import org.flywaydb.core.Flyway;
 
 /** Puts the database and the dialog folder back as they were before an update, so that the previous release can start. */
@@ -34,24 +35,16 @@ final class Rollback {
                             .formatted(dialogs));
         }
         Path present = Backup.unusedName(backup.resolveSibling("before-rollback.zip"));
-        String lastSerial;
         try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
             requireSoleClient(connection);
-            lastSerial = Backup.queryStrings(connection, "select nextval('ticket_serial')")
-                    .get(0);
-            Backup.writeWithoutMedia(connection, dataDirectory, present, presentDialogs);
+            Backup.writeWithoutMedia(connection, present, presentDialogs);
         }
         Flyway earlier = Flyway.configure()
                 .configuration(flyway.getConfiguration())
                 .target(versionOf(backup))
                 .load();
-        new Restore(earlier, dataDirectory).restore(backup, true);
-        try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
-            // Residents hold the numbers that were given out since the update.
-            Backup.queryStrings(
-                    connection,
-                    "select setval('ticket_serial', greatest(%s, nextval('ticket_serial')))".formatted(lastSerial));
-        }
+        // The present database knows every number that was given out since the update, so none has to be skipped.
+        new Restore(earlier, dataDirectory).restore(backup, true, Duration.ZERO);
         earlierDialogs.restoreInto(dialogs, dataDirectory.resolve("backups"));
         return present;
     }

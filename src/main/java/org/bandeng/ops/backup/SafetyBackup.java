@@ -28,8 +28,7 @@ public class SafetyBackup {
                     Path file = Backup.unusedName(data.resolve("backups").resolve(name + ".zip"));
                     try (Connection connection =
                             flyway.getConfiguration().getDataSource().getConnection()) {
-                        Backup.writeWithoutMedia(
-                                connection, data, file, DialogBackup.ofFolder(dialogs.updatedFolder()));
+                        Backup.writeWithoutMedia(connection, file, DialogBackup.ofFolder(dialogs.updatedFolder()));
                     }
                     log.info("The data was saved in {}", file);
                     return file;

@@ -12,6 +12,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
@@ -158,7 +159,8 @@ class BackupIT {
         String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
         Files.writeString(file, bytes.replace("the rows", "the r0ws"), StandardCharsets.ISO_8859_1);
 
-        assertThatThrownBy(() -> new Restore(Flyway.configure().load(), file.getParent()).restore(file, true))
+        assertThatThrownBy(() -> new Restore(Flyway.configure().load(), file.getParent())
+                        .restore(file, true, Duration.ZERO))
                 .hasMessageContaining("is damaged at tables/ticket");
     }
 

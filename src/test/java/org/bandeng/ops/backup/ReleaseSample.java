@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +105,7 @@ public record ReleaseSample(Path folder) {
         stores.setTime(Instant.parse(pairs(VALUES).get("recorded")));
         Path database = folder.resolve(DATABASE);
         new Restore(stores.flyway().target(Rollback.versionOf(database)).load(), stores.data())
-                .restore(database, false);
+                .restore(database, false, Duration.ZERO);
         Path more = folder.resolve("more.sql");
         if (Files.exists(more)) {
             stores.execute(Files.readString(more));

@@ -1,8 +1,13 @@
 package org.bandeng.ops.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.api.sync.RedisCommands;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -13,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.bandeng.BandengCommand;
 import org.bandeng.ops.Startup;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Staff;
@@ -73,6 +79,30 @@ public final class SampleStores implements AutoCloseable {
         List.of("spring.r2dbc.url", "spring.r2dbc.username", "spring.r2dbc.password")
                 .forEach(name -> arguments.add("--%s=%s".formatted(name, property(name))));
         return arguments;
+    }
+
+    /** Runs a command of the jar on these stores. */
+    Outcome run(String... command) {
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.addAll(arguments());
+        ByteArrayOutputStream console = new ByteArrayOutputStream();
+        int exitCode = BandengCommand.run(new PrintStream(console, true, UTF_8), arguments.toArray(String[]::new))
+                .orElseThrow();
+        return new Outcome(exitCode, console.toString(UTF_8));
+    }
+
+    /** How a command ended, and what it said. */
+    record Outcome(int exitCode, String said) {
+
+        String succeeds() {
+            assertThat(exitCode).as(said).isZero();
+            return said;
+        }
+
+        void failsWith(String... words) {
+            assertThat(said).contains(words);
+            assertThat(exitCode).isOne();
+        }
     }
 
     FluentConfiguration flyway() {

@@ -390,7 +390,6 @@ stories:
       - picture: true
         bot:
           - 照片收到了。
-          - /怎么办好的/
       - resident: 换了灯泡
         does: [Work resolve 换了灯泡]
         bot:

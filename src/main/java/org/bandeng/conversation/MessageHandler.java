@@ -8,6 +8,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.command.FeatureHandlers;
 import org.bandeng.conversation.emergency.EmergencyReplies;
 import org.bandeng.conversation.handler.CommandExecutor;
+import org.bandeng.conversation.handler.QuestionLimit;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.reply.RepeatedQuestions;
@@ -49,6 +50,10 @@ public class MessageHandler {
                             context.release().notices().render("unreadable", Map.of()), context.before()));
         }
         return handleWithoutText(context)
+                // The executor has counted the question of a result with an interpretation.
+                .flatMap(result -> result.interpretation() != null
+                        ? Mono.just(result)
+                        : new QuestionLimit(dialogs).afterOtherMessage(result, context))
                 .map(result -> RepeatedQuestions.reword(result, context, List.of()))
                 .flatMap(result -> withCard(result, context))
                 .flatMap(result -> withoutSilence(result, context));
@@ -106,7 +111,8 @@ public class MessageHandler {
 
     /** Handles the timeout of an unanswered question. */
     Mono<TurnResult> handleSilence(MessageContext context, boolean last) {
-        return handover.unlessStaff(context, () -> dialogs.runTurn(context, new Input.Silence(last)))
+        return handover.unlessStaff(context, () -> dialogs.runTurn(context, new Input.Silence(last))
+                        .flatMap(result -> new QuestionLimit(dialogs).afterSilence(result, context)))
                 .flatMap(result -> withCard(result, context));
     }
 

@@ -127,6 +127,7 @@ final class DialogStackRunner {
                 case ADD_DETAIL -> answers.addDetail(words, script, top);
                 case SKIP -> answers.skip(words, script, top);
                 case REPEAT -> answers.evade(words, script, top);
+                case SAFE_ANSWER -> new SafeAnswer(scripts, turn, this).take(words, script, top);
                 case BACK -> answers.back(top);
                 case RESTART -> answers.restart(top);
                 default -> answers.answer(words, script, top);

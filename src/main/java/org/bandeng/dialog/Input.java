@@ -76,7 +76,9 @@ public sealed interface Input {
             REPEAT,
             BACK,
             RESTART,
-            RESUME
+            RESUME,
+            /** Ends the open question without an answer, in a way that destroys nothing. */
+            SAFE_ANSWER
         }
     }
 

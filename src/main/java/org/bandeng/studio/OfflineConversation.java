@@ -37,6 +37,7 @@ import org.bandeng.conversation.handler.EmergencyHandlers;
 import org.bandeng.conversation.handler.FollowUpHandlers;
 import org.bandeng.conversation.handler.GeneralHandlers;
 import org.bandeng.conversation.handler.QuestionHandlers;
+import org.bandeng.conversation.handler.QuestionLimit;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.state.DialogJson;
 import org.bandeng.conversation.state.StoredConversation;
@@ -137,8 +138,12 @@ final class OfflineConversation {
     /** Gives the engine an event, a picture, a position or a silence. */
     TurnResult handle(Input input, Surroundings around) {
         MessageContext context = context("", around);
+        QuestionLimit limit = new QuestionLimit(dialogs(around));
         return keep(dialogs(around)
                 .runTurn(context, input)
+                .flatMap(result -> input instanceof Input.Silence
+                        ? limit.afterSilence(result, context)
+                        : limit.afterOtherMessage(result, context))
                 .zipWith(situation(context, around), (result, situation) -> new EmergencyReplies(situation, "", context)
                         .applyTo(result)));
     }

@@ -235,11 +235,10 @@ public final class RecoveryScenarios {
 
         private String refuses() {
             DialogSimulator.SimulatedTurn turned = simulator.say("不想说");
-            for (int again = 0; again < 2 && isAskedAgain(); again++) {
+            if (isAskedAgain()) {
                 turned = simulator.say("不想说");
             }
-            boolean offered = turned.replies().stream().anyMatch(said -> said.contains("人工"));
-            return !isAskedAgain() || offered ? "" : "it asks on and on: " + turned.replies();
+            return !isAskedAgain() ? "" : "it asks on and on: " + turned.replies();
         }
 
         private String wrongKind() {

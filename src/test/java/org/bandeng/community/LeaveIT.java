@@ -74,6 +74,16 @@ class LeaveIT extends StaffedOffice {
     }
 
     @Test
+    void theDayIsAskedForOnlyTwice() throws Exception {
+        Worker qian = electrician("竹影苑", "钱师傅");
+        qian.chat().says("请假");
+        qian.chat().says(day(-2));
+
+        assertThat(qian.chat().says(day(-3))).contains("没有当成您的回答").doesNotContain("哪天回来");
+        assertThat(backOn(qian)).isNull();
+    }
+
+    @Test
     void aMissingOrPastDayIsAskedFor() throws Exception {
         Worker sun = electrician("梅影苑", "孙师傅");
 

@@ -1,6 +1,7 @@
 package org.bandeng.conversation.command;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
@@ -8,6 +9,7 @@ import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.handler.CommandHandler;
 import org.bandeng.conversation.handler.CommandHandlers;
 import org.bandeng.dialog.ReplyPart;
+import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
@@ -114,13 +116,14 @@ public class FeatureHandlers implements CommandHandlers {
         if (answer.value().isEmpty()) {
             Notice again = Notice.of(question.followUp() ? "answer-unchanged" : "answer-unclear")
                     .with("title", question.context())
-                    .asking(question.askedAgainAfter(answer.words()));
+                    .asking(question);
             ChatCommand.Arguments remark = new ChatCommand.Arguments(question.subject(), answer.words(), "");
             return Flux.fromIterable(commands.named(question.command() + ChatCommand.REMARK))
                     .concatMap(command -> run(command, remark, false, context))
                     .switchIfEmpty(Flux.fromIterable(commands.named(question.command()))
                             .take(1)
-                            .concatMap(command -> reply(command, again, context)))
+                            .concatMap(command ->
+                                    reply(command, withinLimit(again, question, answer.words(), command), context)))
                     .next();
         }
         boolean strict = answer.value().equals("1")
@@ -140,9 +143,36 @@ public class FeatureHandlers implements CommandHandlers {
                         command,
                         new ChatCommand.Arguments(question.subject(), words, comment),
                         !question.continuous(),
-                        context))
+                        context,
+                        // A vote may be changed, and a note followed by another, as often as the resident likes.
+                        notice -> question.type() == ChatQuestion.Type.TEXT
+                                        && question.followUp()
+                                        && !command.hasFlag(ChatCommand.Flag.PICTURES)
+                                ? withinLimit(notice, question, words, command)
+                                : notice))
                 .switchIfEmpty(Mono.defer(() -> questions.close(context, question.command(), question.subject()))
                         .then(Mono.empty()));
+    }
+
+    /**
+     * Lets a reply ask the same question once more. The next time nothing is recorded, and the words count as an ordinary message. A
+     * feature's question is counted here, because it is stored with its message and outlives the conversation's state.
+     */
+    private static Notice withinLimit(Notice reply, ChatQuestion asked, String words, ChatCommand command) {
+        ChatQuestion next = reply.question();
+        if (next == null
+                || !next.command().equals(asked.command())
+                || next.subject() != asked.subject()
+                || next.type() != asked.type()) {
+            return reply;
+        }
+        if (asked.unclear() == null) {
+            return reply.asking(next.askedAgainAfter(words));
+        }
+        boolean stays = YesNo.of(words).isAnswer()
+                || asked.type() == ChatQuestion.Type.TEXT
+                || command.hasFlag(ChatCommand.Flag.CONFIDENTIAL);
+        return Notice.of("answer-skipped").with(ChatCommand.FORWARD, stays ? "" : words);
     }
 
     private boolean hasFlag(ChatQuestion question, ChatCommand.Flag flag) {
@@ -151,7 +181,17 @@ public class FeatureHandlers implements CommandHandlers {
 
     private Mono<TurnResult> run(
             ChatCommand command, ChatCommand.Arguments arguments, boolean closesQuestion, MessageContext context) {
+        return run(command, arguments, closesQuestion, context, UnaryOperator.identity());
+    }
+
+    private Mono<TurnResult> run(
+            ChatCommand command,
+            ChatCommand.Arguments arguments,
+            boolean closesQuestion,
+            MessageContext context,
+            UnaryOperator<Notice> change) {
         return Mono.defer(() -> command.action().run(arguments, context))
+                .map(change)
                 .delayUntil(reply ->
                         closesQuestion ? questions.close(context, command.name(), arguments.number()) : Mono.empty())
                 .flatMap(reply -> reply(command, reply, context));

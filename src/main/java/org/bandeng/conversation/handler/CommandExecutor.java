@@ -15,8 +15,13 @@ import org.bandeng.conversation.reply.SubjectReplies;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ReplyPart;
+import org.bandeng.dialog.YesNo;
+import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
 import org.springframework.stereotype.Component;
@@ -30,6 +35,7 @@ public class CommandExecutor {
     private final List<CommandHandler<?>> handlers;
     private final DialogRunner dialogs;
     private final ConfirmationQuestions confirmations;
+    private final QuestionLimit limit;
     private final Clock clock;
 
     public CommandExecutor(
@@ -38,7 +44,8 @@ public class CommandExecutor {
         this.handlers =
                 groups.stream().flatMap(group -> group.handlers().stream()).toList();
         this.dialogs = dialogs;
-        this.confirmations = new ConfirmationQuestions(actions);
+        this.confirmations = new ConfirmationQuestions(actions, dialogs);
+        this.limit = new QuestionLimit(dialogs);
     }
 
     /** Carries out the plan. Any text ends an open confirmation. */
@@ -46,20 +53,49 @@ public class CommandExecutor {
         Situation.Emergency open = plan.situation().emergency();
         StoredConversation before =
                 open == null ? given.before() : given.before().about(open.ticket(), clock.instant());
-        MessageContext context = given.with(before.withConfirmation(null))
+        // A confirmation that can no longer be answered does not count against a new one.
+        boolean waits = given.isInDialog()
+                || plan.situation().question(OpenQuestion.Source.CONFIRMATION).isPresent();
+        MessageContext context = given.with(before.withConfirmation(null).withAsked(waits ? before.asked() : List.of()))
                 .withUnderstood(new MessageContext.Understood(plan.text(), plan.notes(), plan.answers()));
         EmergencyReplies cards = new EmergencyReplies(plan.situation(), plan.text(), context);
         SubjectReplies subjects = new SubjectReplies(plan, before.subject(), clock.instant());
         return Flux.fromIterable(plan.decisions())
                 .concatMap(decision -> execute(decision, plan.situation(), context)
+                        .flatMap(result -> withinLimit(result, decision, plan.situation(), context))
                         .map(result -> withAdvice(result, decision, plan, context))
                         .map(result -> subjects.applyTo(result, decision))
                         .map(result -> RepeatedQuestions.reword(result, given, decision.commands()))
                         .map(result -> cards.applyTo(result, decision))
                         .map(result -> result.withInterpretation(StoredInterpretation.of(plan, decision))))
                 .next()
-                .switchIfEmpty(Mono.defer(
-                        () -> dialogs.runEvent("not-understood", context).map(cards::applyTo)));
+                .switchIfEmpty(Mono.defer(() -> dialogs.runEvent("not-understood", context)
+                        .flatMap(result -> withinLimit(result, Decision.of(), plan.situation(), context))
+                        .map(cards::applyTo)));
+    }
+
+    private Mono<TurnResult> withinLimit(
+            TurnResult result, Decision decision, Situation situation, MessageContext context) {
+        String text = context.understood().text();
+        // A bare yes or no says nothing once its question is gone.
+        String words = YesNo.of(text).isAnswer() ? "" : text;
+        boolean answers = decision.has(DialogCommand.Answer.class);
+        boolean again = !(decision instanceof Decision.Confirm confirm) || confirm.again();
+        return limit.afterText(
+                result,
+                answers ? words : "",
+                context,
+                (asked, rest) -> asked.kind() == Confirmation.Kind.RESTORE
+                        ? inOrder(restoring(asked, situation), TurnResult.silent(rest.before()), rest)
+                        : confirmations.takeSafeAnswer(asked, again ? words : "", rest));
+    }
+
+    /** Only an open ticket can take the words that led to the question. */
+    private static List<Command> restoring(Confirmation asked, Situation situation) {
+        return asked.tickets().stream()
+                .flatMap(number -> situation.ticket(number).stream())
+                .<Command>map(ticket -> new FollowUpCommand.Restore(ticket, Input.Words.of(asked.words())))
+                .toList();
     }
 
     private static TurnResult withAdvice(TurnResult result, Decision decision, Plan plan, MessageContext context) {

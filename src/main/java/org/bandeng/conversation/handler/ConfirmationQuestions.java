@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bandeng.conversation.DialogActionExecutor;
+import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.dialog.DialogAction;
@@ -22,7 +23,7 @@ import org.bandeng.interpreter.policy.Decision;
 import reactor.core.publisher.Mono;
 
 /** Asks whether a guess is right. This is no script, so that no edit of the dialogs can let a guess end a ticket. */
-record ConfirmationQuestions(DialogActionExecutor actions) {
+record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs) {
 
     /**
      * Adds the question to the replies so far. The words become a note on the likeliest ticket, because they may say
@@ -46,6 +47,38 @@ record ConfirmationQuestions(DialogActionExecutor actions) {
                                 before.after().withConfirmation(asked))));
     }
 
+    /**
+     * Ends a question that was not answered. A report is registered, and everything else stays as it is.
+     *
+     * @param words what the resident has said instead, if no ticket has it yet; may be empty
+     */
+    Mono<TurnResult> takeSafeAnswer(Confirmation asked, String words, MessageContext context) {
+        NotificationTexts texts = context.release().notices();
+        return switch (asked.kind()) {
+            case ABANDON -> dialogs.runTurn(context, QuestionLimit.safeAnswer(words));
+            case DANGER ->
+                dialogs.say(
+                        context,
+                        texts.render(
+                                asked.isAboutCrisis(texts) ? "danger-unanswered-crisis" : "danger-unanswered",
+                                phone(asked, texts)));
+            case WORK -> dialogs.say(context, texts.render("work-unanswered", Map.of()));
+            case WITHDRAW, SOLVED, RESTORE, STILL_DANGER, TODAY, REPAIR, RELOCATE -> {
+                String notice =
+                        asked.kind() == Confirmation.Kind.STILL_DANGER ? "still-danger-unanswered" : "unanswered";
+                Mono<Input.Outcome> noted = words.isEmpty()
+                        ? Mono.empty()
+                        : actions.execute(
+                                new DialogAction.AddToTicket(asked.tickets().get(0), words), context);
+                yield noted.then(Mono.defer(() -> dialogs.say(context, texts.render(notice, Map.of()))));
+            }
+        };
+    }
+
+    private static Map<String, String> phone(Confirmation asked, NotificationTexts texts) {
+        return Map.of("phone", asked.detail().isEmpty() ? texts.render("danger-numbers", Map.of()) : asked.detail());
+    }
+
     private static boolean isNoted(Decision.Confirm confirm) {
         return switch (confirm.question().kind()) {
             case WITHDRAW, SOLVED, STILL_DANGER, RELOCATE -> true;
@@ -66,12 +99,7 @@ record ConfirmationQuestions(DialogActionExecutor actions) {
             return texts.part(ReplyPart.Kind.QUESTION, "danger-ask-crisis", Map.of("phone", asked.detail()));
         }
         if (asked.kind() == Confirmation.Kind.DANGER) {
-            return texts.part(
-                    ReplyPart.Kind.QUESTION,
-                    "danger-ask",
-                    Map.of(
-                            "phone",
-                            asked.detail().isEmpty() ? texts.render("danger-numbers", Map.of()) : asked.detail()));
+            return texts.part(ReplyPart.Kind.QUESTION, "danger-ask", phone(asked, texts));
         }
         if (asked.kind() == Confirmation.Kind.ABANDON) {
             return texts.part(

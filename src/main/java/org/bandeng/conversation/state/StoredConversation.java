@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param confirmation the guess that the resident was just asked about; null if there is none
  * @param answers the answers that the resident has got lately; null if there are none
  * @param lastQuestion the hash code of the question with which the last reply ended; null if it asked nothing
+ * @param asked the ids of the questions that are still unanswered, once for each time that they were asked
  * @param subject what the last message was about; null if it had no subject
  * @param passedOnAt when the bot last handed words over without being asked to; null if it has not, or was asked to since
  */
@@ -39,6 +40,7 @@ public record StoredConversation(
         @With @Nullable Confirmation confirmation,
         @With @Nullable GivenAnswers answers,
         @With @Nullable Integer lastQuestion,
+        @With List<String> asked,
         @With @Nullable StoredSubject subject,
         @With @Nullable Instant passedOnAt) {
 
@@ -78,10 +80,12 @@ public record StoredConversation(
 
     /** The state without any open dialog. */
     public static final StoredConversation EMPTY = new StoredConversation(
-            VERSION, ConversationState.EMPTY, 0, null, null, List.of(), "", null, null, null, null, null, null);
+            VERSION, ConversationState.EMPTY, 0, null, null, List.of(), "", null, null, null, null, List.of(), null, null);
 
     public StoredConversation {
         shown = List.copyOf(shown);
+        // It is missing in states that an earlier version stored.
+        asked = asked == null ? List.of() : List.copyOf(asked);
     }
 
     /** Returns whether there is nothing to store. */
@@ -110,7 +114,7 @@ public record StoredConversation(
 
     /** Returns the state after a run of the dialog engine. */
     public StoredConversation afterTurn(
-            ConversationState next, long message, Instant now, List<String> nowShown, String asked) {
+            ConversationState next, long message, Instant now, List<String> nowShown, String answered) {
         boolean waiting = next.top() != null;
         return new StoredConversation(
                 VERSION,
@@ -119,11 +123,12 @@ public record StoredConversation(
                 waiting ? now : null,
                 holdingReplyAt,
                 nowShown,
-                asked,
+                answered,
                 emergency,
                 confirmation,
                 answers != null && answers.isRecent(now) ? answers : null,
                 lastQuestion,
+                asked,
                 subject,
                 passedOnAt);
     }

@@ -16,6 +16,7 @@ import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.ValueType;
 import org.bandeng.dialog.YesNo;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.OptionReader;
@@ -210,6 +211,15 @@ public record ExactCommands(Situation situation, Message message) {
         }
         // Whoever cannot name the place of an emergency must not be asked on and on.
         if (situation.isAskedBy("emergency") && AnswerPatterns.isRefusal(message.text())) {
+            return Optional.of(new DialogCommand.Skip(words));
+        }
+        // 没有 may answer a request for a photo, and 不知道 is no wish to drop the report.
+        if (asked != null
+                && asked.isForPlace()
+                && situation.hasDraft()
+                && AnswerPatterns.isRefusal(message.text())
+                && ExactConfirmation.answer(message.text(), Confirmation.Kind.ABANDON, situation.texts())
+                        != YesNo.YES) {
             return Optional.of(new DialogCommand.Skip(words));
         }
         if (says.test("resume") && (asked == null || !asked.isFilledBy(words))) {

@@ -198,8 +198,15 @@ class AlarmLoweringIT extends TownStories {
         assertThat(resident.says(words)).contains("12356", "有没有危险").doesNotContain("紧急");
 
         assertThat(resident.says("不用")).contains("12356", "有没有危险");
-        assertThat(resident.says("不想了")).contains("12356", "有没有危险");
         assertThat(resident.says("不是")).contains("谢谢您告诉我", "12356").doesNotContain("没有危险就好");
+    }
+
+    @Test
+    void theKindQuestionIsNotAskedAThirdTime() {
+        resident.says("作业辅导得我想跳楼");
+        resident.says("不用");
+
+        assertThat(resident.says("不想了")).contains("12356", "120").doesNotContain("有没有危险", "谢谢您告诉我");
     }
 
     @ParameterizedTest

@@ -175,14 +175,18 @@ public enum YesNo {
      */
     public static boolean hasDenialOfDanger(String text, NotificationTexts texts) {
         List<String> clauses = Clauses.itemized(text);
-        boolean contradicted = clauses.stream()
-                .anyMatch(clause ->
-                        texts.isListed("danger", clause) || ofPresence(AnswerPatterns.normalize(clause)) == YES);
-        return !contradicted
+        return !affirmsDanger(text, texts)
                 && IntStream.range(0, clauses.size())
                         .filter(at ->
                                 at + 1 == clauses.size() || !clauses.get(at + 1).startsWith(clauses.get(at)))
                         .anyMatch(at -> texts.isListed("no-danger", clauses.get(at)));
+    }
+
+    /** Returns whether a clause says that there is danger, or that somebody is in it: 嗯，有; 里头有个老太太. */
+    public static boolean affirmsDanger(String text, NotificationTexts texts) {
+        return Clauses.itemized(text).stream()
+                .anyMatch(clause ->
+                        texts.isListed("danger", clause) || ofPresence(AnswerPatterns.normalize(clause)) == YES);
     }
 
     /** Returns whether normalized words could answer any question, because they do not say what they accept or refuse: 好的, 算了. */

@@ -11,6 +11,7 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
+import org.bandeng.conversation.history.DangerQuestions;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketVisibility;
@@ -84,9 +85,7 @@ public class QueueRepository {
                         select id, case when waits then 'waiting' else 'talking' end as reason, since, began - interval '30 minutes' as began, staff_id
                             from with_staff where waits or since > $5 - interval '1 day'
                         union all select r.id, 'danger', m.created_at, m.created_at, null from message m join residents r on r.id = m.resident_id
-                            where m.interpretation ~ '"RaiseAlarm"[^}]*"asked":true' and m.created_at > $5 - interval '3 hours'
-                                and not exists (select 1 from message later where later.resident_id = r.id and later.id > m.id and later.author in ('resident', 'staff')
-                                    and later.kind not in ('event', 'report'))
+                            where m.created_at > $5 - interval '3 hours' and %s
                         union all select r.id, 'home_visit', d.created_at, null, null from home_visit_task d join residents r on r.id = resident_id where done_at is null
                         and ($1 or exists (select 1 from message m where m.id = d.message_id and (m.ticket_id is null or m.ticket_id in (select id from tickets))))
                         union all select r.id, 'mentioned', at, null, $3 from resident_note join residents r on r.id = resident_id where unread_by <> '{}' and $3 = any(unread_by)
@@ -100,7 +99,7 @@ public class QueueRepository {
                                 and not exists (select 1 from staff where resident_id = r.id)) c
                     left join lateral (select id, assignee_id from tickets where resident_id = c.id and open and c.reason <> 'unfinished'
                         order by urgent desc, id desc limit 1) t on true)
-                """;
+            """.formatted(DangerQuestions.UNANSWERED);
 
     private final Sql sql;
     private final Clock clock;

@@ -146,6 +146,9 @@ public record CommandSummary(
                     script.map(Script::title).orElse(""),
                     false);
         }
+        if (command instanceof GeneralCommand.Deny deny && deny.asked().kind() == Confirmation.Kind.DANGER) {
+            return of(Verb.NO_DANGER, "", "");
+        }
         Verb verb = VERBS.getOrDefault(command.getClass(), Verb.UNCLEAR);
         if (command instanceof FollowUpCommand.Schedule step) {
             return of(step);

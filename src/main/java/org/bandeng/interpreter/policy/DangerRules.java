@@ -32,8 +32,7 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
             return read;
         }
         Optional<Confirmation> asked = situation.confirmation(Confirmation.Kind.DANGER);
-        if (asked.isPresent()
-                && (isAlarm() || readings.probabilityOf(FollowUpCommand.Urge.class) >= Thresholds.TO_ASK)) {
+        if (asked.isPresent() && isAlarm()) {
             return Decision.of(new AnswerBuilder(situation, message).confirmedAlarm(asked.get()));
         }
         if (!isAlarm() || situation.scripts().forEvent("emergency").isEmpty()) {

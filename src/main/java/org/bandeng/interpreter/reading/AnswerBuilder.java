@@ -76,7 +76,7 @@ public record AnswerBuilder(Situation situation, Message message) {
                 situation.isAskedBy("emergency") ? EmergencyBuilder.withoutUnitRequired(words) : words);
     }
 
-    /** A no counts in any words, and a yes must be exact. To danger it is the other way round: 不行了 is no denial. */
+    /** A no counts in any words, and a yes must be exact. To danger, both must be plain: 不用 is no denial, and 好的 is no yes. */
     private Command toConfirmation(Confirmation asked, Input.Words words) {
         if (asked.kind() == Confirmation.Kind.STILL_DANGER) {
             return message.alarm().isEmpty()
@@ -84,7 +84,11 @@ public record AnswerBuilder(Situation situation, Message message) {
                     : new EmergencyBuilder(situation, message).stillInDanger();
         }
         if (asked.kind() == Confirmation.Kind.DANGER) {
-            return YesNo.isNo(words.text()) ? guessedDenial(asked) : confirmedAlarm(asked);
+            boolean newSign =
+                    message.dangerSign().isPresent() && !YesNo.hasDenialOfDanger(message.text(), situation.texts());
+            return newSign || YesNo.affirmsDanger(message.text(), situation.texts())
+                    ? confirmedAlarm(asked)
+                    : guessedDenial(asked);
         }
         if (SlotType.plain("yes-no").parse(words, FIRST_TRY) instanceof SlotMatch.Filled filled
                 && filled.answer().equals(Answer.of(false))) {
@@ -101,11 +105,11 @@ public record AnswerBuilder(Situation situation, Message message) {
                         .orElse(asked.tickets()));
     }
 
-    /** A guess that there is no danger counts only beside a listed denial. Otherwise the bot asks again. */
+    /** A guess that there is no danger counts only beside a listed denial. Otherwise the bot asks again, and keeps the words for the alarm. */
     Command guessedDenial(Confirmation asked) {
         return YesNo.hasDenialOfDanger(message.text(), situation.texts())
                 ? new GeneralCommand.Deny(asked)
-                : new GeneralCommand.AskAgain(asked, asked.tickets());
+                : new GeneralCommand.AskAgain(asked.withWords(asked.words() + "，" + message.text()), asked.tickets());
     }
 
     /** Raises the alarm for the message that led to the question about danger. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -20,6 +21,7 @@ import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.ReplyPart;
@@ -27,6 +29,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Step;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -53,13 +56,17 @@ class QuestionLimitCheckTest {
     private static final LocalDateTime NOW = LocalDateTime.of(2026, 11, 24, 10, 0);
     private static final Input.Words UNCLEAR = Input.Words.of("嗯哼");
 
+    private static final List<Candidate> TICKETS =
+            List.of(new Candidate("1013", "照明报修"), new Candidate("1014", "环境卫生"));
+
     private final OfflineConversation bot = new OfflineConversation(RELEASE, FileDirectory.demo(), "幸福里社区");
     private final SimulatedTickets tickets =
-            new SimulatedTickets(RELEASE, FileDirectory.demo(), "other", Map.of(), List.of());
+            new SimulatedTickets(RELEASE, FileDirectory.demo(), "other", Map.of(), TICKETS);
 
     private final Set<String> asked = new TreeSet<>();
     private final Set<String> loops = new TreeSet<>();
     private final Set<List<Object>> seen = new HashSet<>();
+    private List<KnownTicket> secondTicket = List.of();
     private UnaryOperator<StoredConversation> memory = UnaryOperator.identity();
 
     @Test
@@ -78,10 +85,15 @@ class QuestionLimitCheckTest {
                 .filter(start -> start.question().startsWith("noise:"))
                 .limit(1));
 
-        assertThat(loops)
-                .contains("abandon", "withdraw")
-                .anyMatch(question -> question.startsWith("noise:"))
-                .anyMatch(question -> question.startsWith("follow-up:"));
+        assertThat(loops).contains("abandon", "withdraw").anyMatch(question -> question.startsWith("noise:"));
+    }
+
+    @Test
+    void staffAreAskedWhichTicketIsMeant() {
+        List<String> replies = urgeThreeTimes();
+
+        assertThat(replies.subList(0, 2)).allMatch(reply -> reply.contains("哪一件"));
+        assertThat(replies.get(2)).contains("工作人员直接联系您").doesNotContain("哪一件");
     }
 
     /** A question, and a turn that asks it for the first time. */
@@ -110,7 +122,7 @@ class QuestionLimitCheckTest {
                 0,
                 Input.Words.of("那边又不对劲了"),
                 script.opensTicket() ? Map.of() : Map.of("ticket.number", Answer.of("1013")),
-                List.of(new Candidate("1013", "照明报修"), new Candidate("1014", "环境卫生")),
+                TICKETS,
                 List.of(),
                 0);
         bot.setState(bot.state().withDialogState(new ConversationState(List.of(frame), List.of(), List.of(), 0)));
@@ -131,7 +143,13 @@ class QuestionLimitCheckTest {
 
     private List<String> exploreFrom(Stream<Start> starts) {
         play(around -> bot.say("3号楼2单元楼道灯坏了", "", around));
-        play(around -> bot.say("另外，西门的垃圾桶满了没人清", "", around));
+        // The simulator keeps one ticket, but the question which ticket is meant needs two.
+        SimulatedTickets other = new SimulatedTickets(RELEASE, FileDirectory.demo(), "sanitation", Map.of(), TICKETS);
+        DialogAction report = new DialogAction.OpenTicket("sanitation", "环境卫生", "垃圾桶满了", "垃圾桶满了", "", "", false, false);
+        // Only the second ticket of a turn gets another number.
+        other.outcome(report, NOW);
+        other.outcome(report, NOW);
+        secondTicket = other.at(NOW);
         DialogSimulator.Snapshot withTwoTickets =
                 new DialogSimulator.Snapshot(StoredConversation.EMPTY, tickets.state());
         List<Start> all = starts.toList();
@@ -154,10 +172,12 @@ class QuestionLimitCheckTest {
         }
         Map<String, Integer> times = new HashMap<>(before);
         if (result.parts().stream().anyMatch(part -> part.is(ReplyPart.Kind.QUESTION))) {
-            boolean confirms = confirmation != null && (top == null || result.interpretation() != null);
-            String question = confirms ? confirmation.kind().code() : top.dialog() + ":" + top.at();
+            // A picture leaves a confirmation open, and repeats the script's question.
+            String question = confirmation != null && (top == null || result.interpretation() != null)
+                    ? confirmation.kind().code()
+                    : Objects.requireNonNull(top).dialog() + ":" + top.at();
             asked.add(question);
-            if (times.merge(question + (confirms ? new TreeSet<>(confirmation.tickets()) : ""), 1, Integer::sum) > 2) {
+            if (times.merge(question, 1, Integer::sum) > 2) {
                 loops.add(question);
                 return;
             }
@@ -186,10 +206,18 @@ class QuestionLimitCheckTest {
                 .forEach(command -> all.add(guess(situation -> command)));
         all.add(guess(situation ->
                 new FollowUpCommand.Withdraw(situation.ticket("1013").orElseThrow(), UNCLEAR)));
-        all.add(guesses(situation -> situation.tickets().stream()
-                .<Command>map(ticket -> new FollowUpCommand.Urge(ticket, UNCLEAR))
-                .toList()));
         return all;
+    }
+
+    /** Each doubtful urging begins the script anew, so its frame cannot count. */
+    private List<String> urgeThreeTimes() {
+        exploreFrom(Stream.empty());
+        bot.setState(StoredConversation.EMPTY);
+        Function<OfflineConversation.Surroundings, TurnResult> urging =
+                guesses(situation -> situation.tickets().stream()
+                        .<Command>map(ticket -> new FollowUpCommand.Urge(ticket, UNCLEAR))
+                        .toList());
+        return IntStream.range(0, 3).mapToObj(time -> play(urging).reply()).toList();
     }
 
     /** Returns a message that the model is wrongly sure of. */
@@ -212,6 +240,11 @@ class QuestionLimitCheckTest {
     private TurnResult play(Function<OfflineConversation.Surroundings, TurnResult> turn) {
         tickets.beginTurn();
         return turn.apply(new OfflineConversation.Surroundings(
-                NOW, null, tickets.at(NOW), false, action -> tickets.outcome(action, NOW), result -> {}));
+                NOW,
+                null,
+                Stream.concat(tickets.at(NOW).stream(), secondTicket.stream()).toList(),
+                false,
+                action -> tickets.outcome(action, NOW),
+                result -> {}));
     }
 }

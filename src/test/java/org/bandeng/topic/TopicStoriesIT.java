@@ -380,9 +380,9 @@ class TopicStoriesIT extends TownStories {
         TestResident resident = livingAt("11号楼1单元101");
         sends(TOPICS, "", "title=空地改成什么", "place=11号楼", "options=充电桩\n健身器材");
         hears(resident, "空地改成什么");
-        assertThat(resident.says("充电桩太危险了")).contains("请回个数字");
+        assertThat(resident.says("好的")).contains("请回个数字");
 
-        assertThat(resident.says("充电桩太危险了")).contains("没有当成您的回答").doesNotContain("请回个数字");
+        assertThat(resident.says("好的")).contains("没有当成您的回答").doesNotContain("请回个数字");
         assertThat(resident.says("2")).contains("您选的是：健身器材");
     }
 

@@ -28,10 +28,6 @@ class ConversationDataStore implements PersonalDataStore {
                 """
                 update message set content = '', facts = '{}' where notice = 'notice-remark' and facts ->> 'sender' = $1::bigint::text
                 and exists (select from message where resident_id = $1 and subject is not null)""",
-                """
-                        with erased as (update message set content = '', facts = '{}'
-                            where notice = 'work-danger-unanswered' and facts ->> 'sender' = $1::bigint::text returning id)
-                        delete from delivery where status in ('pending', 'held') and message_id in (select id from erased)""",
                 "delete from message where resident_id = $1",
                 "update message set media_id = null where media_id in (select id from media where resident_id = $1)");
     }

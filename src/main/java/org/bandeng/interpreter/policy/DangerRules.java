@@ -32,7 +32,7 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
             return read;
         }
         Optional<Confirmation> asked = situation.confirmation(Confirmation.Kind.DANGER);
-        if (asked.isPresent() && isAlarm()) {
+        if (asked.isPresent() && (isAlarm() || isCry())) {
             return Decision.of(new AnswerBuilder(situation, message).confirmedAlarm(asked.get()));
         }
         if (!isAlarm() || situation.scripts().forEvent("emergency").isEmpty()) {
@@ -73,9 +73,12 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
         boolean rescues = ofRescuer() >= Thresholds.SURE && !message.place().named();
         // 停电了, then 快来人吧, is impatience more often than not.
         boolean urges = situation.isTakingReport()
-                && situation.vagueOpening().isEmpty()
-                && message.alarm().equals(Hazard.GENERAL.kind());
+                && situation.vagueOpening().isEmpty() && isCry();
         return !rescues && (message.alarmProbability() >= Thresholds.CLEAR_ALARM || !(calm || urges));
+    }
+
+    private boolean isCry() {
+        return message.alarm().equals(Hazard.GENERAL.kind());
     }
 
     /** Returns the probability that an assignee writes about their emergency. */

@@ -150,7 +150,8 @@ class EmergencyCardsTest {
         talk = new ForcedConversation(DialogRelease.of("dialogs", texts), Map.of());
         talk.say(ADDRESS + first);
 
-        talk.inEachReading(denial, result -> assertThat(result.reply()).as(talk.reading).doesNotContain("没有危险"));
+        talk.inEachReading(
+                denial, result -> assertThat(result.reply()).as(talk.reading).doesNotContain("没有危险"));
         assertThat(reply(denial, "没有危险")).contains("值班人员会再跟您确认");
         assertThat(isUrgent()).isTrue();
     }

@@ -188,7 +188,8 @@ final class CardAdviser {
                 .filter(each -> !each.equals(WordTopics.UNCONSCIOUS))
                 .filter(each -> ofCard.isEmpty() || byWords.contains(each) || each.equals(WordTopics.SEIZURE));
         return Stream.concat(Stream.of(topic).filter(each -> byTopic && !each.isEmpty()), lasting)
-                .flatMap(each -> CardText.sentences(onTopic(each, this::onceSafe)).limit(1))
+                .flatMap(each ->
+                        CardText.sentences(onTopic(each, this::onceSafe)).limit(1))
                 .findFirst()
                 .orElse(ofCard);
     }

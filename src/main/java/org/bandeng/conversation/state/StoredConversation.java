@@ -80,7 +80,20 @@ public record StoredConversation(
 
     /** The state without any open dialog. */
     public static final StoredConversation EMPTY = new StoredConversation(
-            VERSION, ConversationState.EMPTY, 0, null, null, List.of(), "", null, null, null, null, List.of(), null, null);
+            VERSION,
+            ConversationState.EMPTY,
+            0,
+            null,
+            null,
+            List.of(),
+            "",
+            null,
+            null,
+            null,
+            null,
+            List.of(),
+            null,
+            null);
 
     public StoredConversation {
         shown = List.copyOf(shown);

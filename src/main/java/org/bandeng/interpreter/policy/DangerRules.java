@@ -72,8 +72,7 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
                 >= Thresholds.TO_CHANGE;
         boolean rescues = ofRescuer() >= Thresholds.SURE && !message.place().named();
         // 停电了, then 快来人吧, is impatience more often than not.
-        boolean urges = situation.isTakingReport()
-                && situation.vagueOpening().isEmpty() && isCry();
+        boolean urges = situation.isTakingReport() && situation.vagueOpening().isEmpty() && isCry();
         return !rescues && (message.alarmProbability() >= Thresholds.CLEAR_ALARM || !(calm || urges));
     }
 

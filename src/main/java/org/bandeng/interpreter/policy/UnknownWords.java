@@ -30,7 +30,8 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
         if (turn.isExact() || turn.withStaff() || turn.situation().isInDanger() || decision.mayDecline()) {
             return decision;
         }
-        boolean answers = turn.isAsked() && !decision.has(DialogCommand.AddDetail.class, DialogCommand.RepeatQuestion.class);
+        boolean answers =
+                turn.isAsked() && !decision.has(DialogCommand.AddDetail.class, DialogCommand.RepeatQuestion.class);
         if (said.isForeign() && !answers && !isLikely(Thresholds.TO_SPLIT)) {
             return with(decision.commands().stream().filter(SubjectRule::adds), new GeneralCommand.PassOn(true));
         }

@@ -76,7 +76,8 @@ public enum CardEvidence {
 
     private WordList list(String key) {
         String code = name().toLowerCase(Locale.ROOT).replace('_', '-');
-        return new WordList(Objects.requireNonNull(Shipped.LISTS.get(code), code).getOrDefault(key, List.of()));
+        return new WordList(
+                Objects.requireNonNull(Shipped.LISTS.get(code), code).getOrDefault(key, List.of()));
     }
 
     private static final class Shipped {

@@ -245,8 +245,7 @@ public final class EmergencyDetector {
 
     /** The helpline hurts somebody who only wrote 我就下来, so a guess of self-harm needs words for it. */
     private static String named(String kind, String words) {
-        return kind.equals(Hazard.SELF_HARM.kind())
-                        && !CardEvidence.in(words).contains(CardEvidence.SELF_HARM)
+        return kind.equals(Hazard.SELF_HARM.kind()) && !CardEvidence.in(words).contains(CardEvidence.SELF_HARM)
                 ? Hazard.GENERAL.kind()
                 : kind;
     }

@@ -123,7 +123,12 @@ public record Triage(
         return found.isEmpty()
                 ? this
                 : new Triage(
-                        found, casualtyOf(found.get(0)), isCalledFor(found.get(0)), ambulanceCalled, evidence, List.of());
+                        found,
+                        casualtyOf(found.get(0)),
+                        isCalledFor(found.get(0)),
+                        ambulanceCalled,
+                        evidence,
+                        List.of());
     }
 
     private Casualty casualtyOf(Hazard leading) {

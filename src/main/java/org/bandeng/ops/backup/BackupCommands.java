@@ -52,7 +52,8 @@ public final class BackupCommands {
         @Override
         public Integer call() {
             Path target = file.toAbsolutePath().normalize();
-            return withStores(settings.forCommand("backup"), out, environment -> backup(environment, target, allowMissing));
+            return withStores(
+                    settings.forCommand("backup"), out, environment -> backup(environment, target, allowMissing));
         }
     }
 
@@ -121,7 +122,8 @@ public final class BackupCommands {
         }
         String content = missing.isEmpty()
                 ? "the database, the scripts, the pictures and the master key, but not your settings"
-                : "the database, the scripts and the files that are there. It lacks your settings and " + missing.summary();
+                : "the database, the scripts and the files that are there. It lacks your settings and "
+                        + missing.summary();
         String scripts = dialogs.hasTexts()
                 ? "The scripts are those in %s.".formatted(folder)
                 : "%s has no scripts, so only their published texts are saved. Run the command in the server's folder, or set bandeng.dialogs.path."

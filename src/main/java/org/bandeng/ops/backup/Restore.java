@@ -268,9 +268,8 @@ final class Restore {
     private static void requireWritable(Path file) throws IOException {
         Path folder = LinkedFiles.destination(file).resolveSibling("");
         if (!Files.isWritable(folder)) {
-            throw new RefusedException(
-                    "%s must be restored, but this user may not write in %s. Nothing was changed."
-                            .formatted(file, folder));
+            throw new RefusedException("%s must be restored, but this user may not write in %s. Nothing was changed."
+                    .formatted(file, folder));
         }
     }
 

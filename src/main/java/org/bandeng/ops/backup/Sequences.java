@@ -40,8 +40,8 @@ record Sequences(Map<String, Long> saved, Map<String, Long> replaced, Duration l
                 .results()
                 .collect(Collectors.toMap(
                         found -> found.group(1),
-                        found -> Long.parseLong(found.group(2))
-                                - (found.group(3).equals("t") ? 0 : 1)));
+                        found ->
+                                Long.parseLong(found.group(2)) - (found.group(3).equals("t") ? 0 : 1)));
     }
 
     /** Returns the last value of each sequence; for an unused one, the value before its first. */

@@ -100,9 +100,7 @@ public class EmergencyAlerts {
                 .collect(Collectors.groupingBy(Entry::ticketId))
                 .flatMapMany(byTicket -> Flux.fromIterable(all).concatMap(emergency -> {
                     List<Entry> alerts = Objects.requireNonNullElse(byTicket.get(emergency.ticketId()), List.of());
-                    return emergency.isUnreached(alerts, clock.instant())
-                            ? passOn(emergency, alerts)
-                            : Mono.empty();
+                    return emergency.isUnreached(alerts, clock.instant()) ? passOn(emergency, alerts) : Mono.empty();
                 }))
                 .then();
     }

@@ -159,8 +159,8 @@ class BackupIT {
         String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
         Files.writeString(file, bytes.replace("the rows", "the r0ws"), StandardCharsets.ISO_8859_1);
 
-        assertThatThrownBy(() -> new Restore(Flyway.configure().load(), file.getParent())
-                        .restore(file, true, Duration.ZERO))
+        assertThatThrownBy(() ->
+                        new Restore(Flyway.configure().load(), file.getParent()).restore(file, true, Duration.ZERO))
                 .hasMessageContaining("is damaged at tables/ticket");
     }
 

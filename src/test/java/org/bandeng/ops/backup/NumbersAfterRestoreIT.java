@@ -63,7 +63,8 @@ class NumbersAfterRestoreIT {
             try (TestProgram program = start(bought)) {
                 lostAgain = Report.of(program, "2号楼2单元301马桶堵了");
                 assertThat(lost.statusOfLink(program)).isEqualTo(404);
-                assertThat(lostAgain.number().value()).isGreaterThan(lost.number().value());
+                assertThat(lostAgain.number().value())
+                        .isGreaterThan(lost.number().value());
                 assertThat(saved.statusOfLink(program)).isEqualTo(200);
                 halfway = TestResident.of(program);
                 halfway.sendsPicture("the-lamp");
@@ -97,7 +98,9 @@ class NumbersAfterRestoreIT {
             TicketNumber number = resident.reports("%d号楼2单元楼道灯坏了".formatted(serial % 7 + 1));
             resident.reports("东门的垃圾桶满了");
 
-            assertThat(resident.says(number.toString())).contains("编号 " + number).doesNotContain("垃圾");
+            assertThat(resident.says(number.toString()))
+                    .contains("编号 " + number)
+                    .doesNotContain("垃圾");
             assertThat(resident.says("查一下" + number)).contains("编号 " + number).doesNotContain("垃圾");
             assertThat(resident.says(number + " 怎么还没人来修")).contains(number.toString());
             assertThat(resident.says("撤回 " + number)).contains("撤回", number.toString());
@@ -120,7 +123,8 @@ class NumbersAfterRestoreIT {
 
             try (Connection connection = stores.connect()) {
                 assertThat(Backup.queryStrings(
-                                connection, "select nextval('ticket_serial') || ' ' || nextval('ticket_referral_id_seq')"))
+                                connection,
+                                "select nextval('ticket_serial') || ' ' || nextval('ticket_referral_id_seq')"))
                         .containsExactly("90000001 7000000001");
             }
         }

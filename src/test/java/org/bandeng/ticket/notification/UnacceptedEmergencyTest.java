@@ -73,7 +73,8 @@ class UnacceptedEmergencyTest {
             Progress other, int eventsAgo, boolean passedOn, int seconds, boolean warns) {
         List<Entry> alerts = List.of(alert(EVENT - eventsAgo, other), alert(EVENT, Progress.UNDELIVERABLE));
 
-        assertThat(emergency(false).needsWarning(alerts, passedOn, ASSIGNED.plusSeconds(seconds))).isEqualTo(warns);
+        assertThat(emergency(false).needsWarning(alerts, passedOn, ASSIGNED.plusSeconds(seconds)))
+                .isEqualTo(warns);
     }
 
     private static UnacceptedEmergency emergency(boolean byStaff) {

@@ -23,7 +23,8 @@ class TopicViewTest {
     @Test
     void aSectionShowsOnlyTheKindsThatItNamesInTheOrderTheyWereSaid() {
         List<TopicEntry> entries = Stream.of(TopicEntry.Kind.TERMS, TopicEntry.Kind.STATEMENT, TopicEntry.Kind.OFFER)
-                .map(kind -> new TopicEntry(1, 1, kind, null, "楼上", "十点后不练琴", null, null, TopicEntry.Consent.NONE, 1, Instant.EPOCH))
+                .map(kind -> new TopicEntry(
+                        1, 1, kind, null, "楼上", "十点后不练琴", null, null, TopicEntry.Consent.NONE, 1, Instant.EPOCH))
                 .toList();
 
         assertThat(new TopicView(topic(""), entries, List.of(), List.of(), List.of()).entries("OFFER TERMS"))

@@ -146,8 +146,7 @@ public final class SampleRecorder {
             }
         }
         try (Connection connection = stores.connect()) {
-            Backup.writeWithoutMedia(
-                    connection, stores.data(), sample.folder().resolve(ReleaseSample.DATABASE), new DialogBackup());
+            Backup.writeWithoutMedia(connection, sample.folder().resolve(ReleaseSample.DATABASE), new DialogBackup());
         }
     }
 

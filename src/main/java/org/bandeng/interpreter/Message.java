@@ -13,6 +13,7 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.nlu.NameMask;
+import org.bandeng.nlu.PlainText;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.Understanding;
 import org.bandeng.nlu.danger.AdviceTopics;
@@ -91,6 +92,15 @@ public final class Message {
                 && written()
                         .codePoints()
                         .noneMatch(sign -> Character.isLetterOrDigit(sign) || "?？👎".indexOf(sign) >= 0);
+    }
+
+    /** Returns whether it is mostly in another script than Chinese, which no model here can read. */
+    public boolean isForeign() {
+        return PlainText.isForeign(text);
+    }
+
+    public boolean mayTellOfHarm() {
+        return DangerSigns.mayTellOfHarm(text);
     }
 
     public MessageReader reader() {

@@ -34,16 +34,24 @@ final class WordTopics {
         boolean hurt = triage.casualty() != Triage.Casualty.NONE;
         boolean seizure = hurt && words.contains(CardEvidence.SEIZURE) && hazard != Hazard.CARDIAC_ARREST;
         boolean collapse = triage.casualty() == Triage.Casualty.OTHER && words.contains(CardEvidence.UNRESPONSIVE);
-        boolean cold = triage.evidence().contains(CardEvidence.COLD);
-        boolean warmed = hurt && !hazard.isSelfHarm() && !NOT_WARMED.contains(hazard);
         return Stream.of(
                         seizure ? SEIZURE : "",
                         collapse && !seizure && hazard == Hazard.ILLNESS ? UNCONSCIOUS : "",
-                        words.contains(CardEvidence.COLD) && warmed ? COLD : "",
-                        words.contains(CardEvidence.HEAT) && !cold && hazard == Hazard.ILLNESS ? HEAT : "",
+                        temperature(triage, words),
                         words.contains(CardEvidence.HEATING) && hazard == Hazard.FLOOD ? HEATING_PIPE : "")
                 .filter(topic -> !topic.isEmpty())
                 .toList();
+    }
+
+    /** Nobody is cooled once any message has spoken of cold. */
+    private static String temperature(Triage triage, Set<CardEvidence> words) {
+        Hazard hazard = triage.hazard();
+        boolean hurt = triage.casualty() != Triage.Casualty.NONE;
+        if (words.contains(CardEvidence.COLD) && hurt && !hazard.isSelfHarm() && !NOT_WARMED.contains(hazard)) {
+            return COLD;
+        }
+        boolean cold = triage.evidence().contains(CardEvidence.COLD);
+        return words.contains(CardEvidence.HEAT) && !cold && hazard == Hazard.ILLNESS ? HEAT : "";
     }
 
     /** Returns whether the card's reminder may be given. On the wide cards it is about compressions. */

@@ -31,7 +31,6 @@ import org.bandeng.interpreter.learned.Labeller;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.DeadlineProtest;
-import org.bandeng.nlu.PlainText;
 import org.bandeng.nlu.TodayList;
 import org.bandeng.nlu.danger.ClauseTimes;
 import org.bandeng.nlu.danger.DangerSigns;
@@ -204,11 +203,6 @@ public record Clause(
         return text.length() == 1;
     }
 
-    /** Returns whether it is mostly in another script than Chinese, which no model here can read. */
-    public boolean isForeign() {
-        return PlainText.isForeign(text);
-    }
-
     public boolean hasPersonalData() {
         return !message.analyses().personalData(text).isEmpty();
     }
@@ -249,10 +243,6 @@ public record Clause(
     public boolean onlyAdmitsMistake() {
         return text.contains("错")
                 && CorrectionParser.parse(text).filter(String::isEmpty).isPresent();
-    }
-
-    public boolean mayTellOfHarm() {
-        return DangerSigns.mayTellOfHarm(text);
     }
 
     public boolean isHearsay() {

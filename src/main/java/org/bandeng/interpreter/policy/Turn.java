@@ -131,8 +131,8 @@ record Turn(
 
     /** The model takes much that it does not know for chat, so beside a child, an elder or a hazard only thanks can be sure. */
     boolean isSurelySmallTalk() {
-        return readings.shareOf(
-                        label -> label.isSmallTalk() && (label.kind().equals("thanks") || !said.mayTellOfHarm()))
+        return readings.shareOf(label -> label.isSmallTalk()
+                        && (label.kind().equals("thanks") || !message().mayTellOfHarm()))
                 >= Thresholds.SMALL_TALK;
     }
 

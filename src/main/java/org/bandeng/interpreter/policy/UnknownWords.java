@@ -23,7 +23,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
 
     Decision apply() {
         if (decision.has(EmergencyCommand.RaiseAlarm.class)) {
-            return said.isForeign()
+            return turn.message().isForeign()
                     ? with(decision.commands().stream(), new GeneralCommand.Inform("alarm-english"))
                     : decision;
         }
@@ -32,7 +32,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
         }
         boolean answers =
                 turn.isAsked() && !decision.has(DialogCommand.AddDetail.class, DialogCommand.RepeatQuestion.class);
-        if (said.isForeign() && !answers && !isLikely(Thresholds.TO_SPLIT)) {
+        if (turn.message().isForeign() && !answers && !isLikely(Thresholds.TO_SPLIT)) {
             return with(decision.commands().stream().filter(SubjectRule::adds), new GeneralCommand.PassOn(true));
         }
         if (decision.asks(Confirmation.Kind.DANGER)) {

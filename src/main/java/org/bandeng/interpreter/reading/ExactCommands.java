@@ -209,17 +209,7 @@ public record ExactCommands(Situation situation, Message message) {
                             ? new DialogCommand.Skip(words)
                             : new DialogCommand.Cancel(words));
         }
-        // Whoever cannot name the place of an emergency must not be asked on and on.
-        if (situation.isAskedBy("emergency") && AnswerPatterns.isRefusal(message.text())) {
-            return Optional.of(new DialogCommand.Skip(words));
-        }
-        // 没有 may answer a request for a photo, and 不知道 is no wish to drop the report.
-        if (asked != null
-                && asked.isForPlace()
-                && situation.hasDraft()
-                && AnswerPatterns.isRefusal(message.text())
-                && ExactConfirmation.answer(message.text(), Confirmation.Kind.ABANDON, situation.texts())
-                        != YesNo.YES) {
+        if (AnswerPatterns.isRefusal(message.text()) && asked != null && goesOnWithout(asked)) {
             return Optional.of(new DialogCommand.Skip(words));
         }
         if (says.test("resume") && (asked == null || !asked.isFilledBy(words))) {
@@ -229,6 +219,15 @@ public record ExactCommands(Situation situation, Message message) {
             return Optional.of(new DialogCommand.Back(words));
         }
         return asked != null && says.test("restart") ? Optional.of(new DialogCommand.Restart(words)) : Optional.empty();
+    }
+
+    /** An emergency must not wait for its place. In a report, 没有 may be about a photo, and 不知道 is no wish to drop it. */
+    private boolean goesOnWithout(OpenQuestion.OfDialog asked) {
+        return situation.isAskedBy("emergency")
+                || (asked.isForPlace()
+                        && situation.hasDraft()
+                        && ExactConfirmation.answer(message.text(), Confirmation.Kind.ABANDON, situation.texts())
+                                != YesNo.YES);
     }
 
     /** An assignee who is asked about the work can write anything, also about a fire. */

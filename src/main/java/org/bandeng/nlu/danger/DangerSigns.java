@@ -120,7 +120,7 @@ public final class DangerSigns {
         return firstSign(figures.replaceIn(text, "_"), doubtful)
                 .or(() -> firstSign(text, doubtful || !earnest))
                 .or(() -> BlockedRescue.in(text, doubtful)
-                        .or(() -> personal.kindIn(text).map(kind -> sign(kind, doubtful)))
+                        .or(() -> personal.kindIn(text, this::states).map(kind -> sign(kind, doubtful)))
                         .filter(sign -> lists.conditions.stream().noneMatch(text::contains)));
     }
 

@@ -73,7 +73,7 @@ public final class EmergencyDetector {
 
     /** The number of a ticket or a flat that only contains an emergency number: 1120 好的 calls no ambulance. */
     private static final TextPattern OTHER_NUMBER =
-            TextPattern.compile("(?<![0-9])(?=[0-9]{0,2}(?:110|119|120))[0-9]{4,5}(?![0-9])");
+            TextPattern.compile("(?<![0-9])(?=[0-9]{0,3}(?:110|119|120))[0-9]{4,6}(?![0-9])");
 
     private final DangerScorer scorer;
     private final LongMessageModel longMessages;

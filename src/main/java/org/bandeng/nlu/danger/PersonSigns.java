@@ -3,6 +3,8 @@ package org.bandeng.nlu.danger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bandeng.chinese.WordList;
 
@@ -32,8 +34,12 @@ final class PersonSigns {
         return people.occursIn(text);
     }
 
-    /** Returns the kind of emergency; empty if the text has no such sign. */
-    Optional<String> kindIn(String text) {
+    /**
+     * Returns the kind of emergency; empty if the text has no such sign.
+     *
+     * @param states whether a text has a sign without denying it
+     */
+    Optional<String> kindIn(String text, BiPredicate<String, String> states) {
         // In 孩子的书包, the child is only the owner.
         String marked = people.replaceIn(text, PERSON).replace(PERSON + "的", "_");
         int first = marked.indexOf(PERSON);
@@ -41,13 +47,15 @@ final class PersonSigns {
             return Optional.empty();
         }
         String said = adverbs.replaceIn(marked.substring(first), "");
-        return Stream.concat(kinds(lists.next, PERSON, said), kinds(lists.later, "", said))
+        return Stream.concat(
+                        kinds(lists.next, sign -> said.contains(PERSON + sign)),
+                        kinds(lists.later, sign -> states.test(said, sign)))
                 .findFirst();
     }
 
-    private static Stream<String> kinds(Map<String, List<String>> signs, String before, String said) {
+    private static Stream<String> kinds(Map<String, List<String>> signs, Predicate<String> found) {
         return signs.entrySet().stream()
-                .filter(kind -> kind.getValue().stream().anyMatch(sign -> said.contains(before + sign)))
+                .filter(kind -> kind.getValue().stream().anyMatch(found))
                 .map(Map.Entry::getKey);
     }
 }

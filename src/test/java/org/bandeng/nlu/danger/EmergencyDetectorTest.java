@@ -76,7 +76,7 @@ class EmergencyDetectorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1119 行", "1120 好的", "1201 可以", "11195 收到"})
+    @ValueSource(strings = {"1119 行", "1120 好的", "1201 可以", "11195 收到", "101120 好的"})
     void aNumberThatContainsAnEmergencyNumberIsNoAlarm(String words) {
         assertThat(detector.detect(words).kind()).isEmpty();
         assertThat(detector.detect(words + "，着火了").kind()).isEqualTo("fire");

@@ -22,6 +22,7 @@ import org.bandeng.dialog.Variables;
 import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
+import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.question.QuestionSubject;
@@ -165,6 +166,13 @@ public record MessageContext(
     /** Returns whether a text sounds like an emergency. */
     public boolean isEmergency(String words) {
         return !reader.understanding().detectEmergency(reader.mask(words), 0).isEmpty();
+    }
+
+    /** Returns whether the words may be meant for staff. They are not while the bot has only passed earlier ones on. */
+    public boolean mayBeForStaff(Situation situation) {
+        return before.passedOnAt() == null
+                ? resident.isWithStaff()
+                : situation.sender().withStaff();
     }
 
     /** Returns whether a dialog is waiting for an answer. */

@@ -110,7 +110,7 @@ class TurnPlanner {
                 || asked.timeLimit().isZero()
                 || !message.alarm().isEmpty()
                 || situation.emergency() != null
-                || context.resident().isWithStaff()) {
+                || context.mayBeForStaff(situation)) {
             return Mono.empty();
         }
         return clearance

@@ -59,7 +59,7 @@ class FormerEventHandler implements ScriptOverride {
     private Optional<Input.Event> doubt(Plan plan, MessageContext context) {
         boolean asks = FormerEvents.isHandled("unsure", context)
                 && !context.isInDialog()
-                && !context.resident().isWithStaff()
+                && !context.mayBeForStaff(plan.situation())
                 && plan.situation().reported().isEmpty();
         List<Command> commands = plan.decisions().get(0).commands();
         return asks && commands.size() == 1 && commands.get(0) instanceof DialogCommand.Start start

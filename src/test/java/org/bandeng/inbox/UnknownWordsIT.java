@@ -63,6 +63,39 @@ class UnknownWordsIT extends TownStories {
         assertThat(queue()).contains("等待人工");
     }
 
+    @Test
+    void aLaterRequestForAPersonGetsItsOwnLease() throws Exception {
+        auntLi.says("我心里好害怕");
+        clock.goOn(Duration.ofHours(11));
+        auntLi.says("人工");
+        clock.goOn(Duration.ofHours(2));
+
+        auntLi.says("你好");
+
+        assertThat(queue()).contains("等待人工");
+    }
+
+    @Test
+    void unreadWordsOutlastAnEarlierTicket() throws Exception {
+        String ticket = "/inbox/tickets/" + auntLi.reports("3号楼2单元楼道灯坏了");
+        clock.goOn(Duration.ofHours(3));
+        auntLi.says("Something is wrong with my neighbour");
+
+        sends(ticket, "/resolve", "outcome=fixed", "note=换了灯泡");
+        hears(auntLi, "换了灯泡");
+
+        assertThat(queue()).contains("等待人工");
+    }
+
+    @Test
+    void denyingADangerLosesNoWords() throws Exception {
+        assertThat(auntLi.says("It looks like a fire 吗")).contains("工作人员", "有没有人有危险");
+
+        auntLi.says("不是");
+
+        assertThat(queue()).contains("等待人工");
+    }
+
     private String queue() throws Exception {
         return page("/inbox").select("#rows").text();
     }

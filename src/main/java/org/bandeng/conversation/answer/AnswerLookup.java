@@ -173,7 +173,7 @@ public class AnswerLookup {
     /** Emergencies cannot wait, and what is said to staff or in confidence does not leave the program. */
     private Mono<Clearance> clearance(Plan plan, MessageContext context) {
         Situation situation = plan.situation();
-        if (context.resident().isWithStaff()
+        if (context.mayBeForStaff(situation)
                 || context.isEmergency(plan.text())
                 || ModelGuard.withholds(situation, context.read(plan.text(), ""))
                 || plan.decisions().stream().anyMatch(decision -> ModelGuard.withholds(situation, decision))) {

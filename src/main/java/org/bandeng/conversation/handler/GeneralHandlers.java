@@ -11,7 +11,6 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.OpenReport;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Step;
@@ -107,12 +106,10 @@ public class GeneralHandlers implements CommandHandlers {
     }
 
     private Mono<TurnResult> passOn(GeneralCommand.PassOn command, MessageContext context) {
-        NotificationTexts notices = context.release().notices();
-        String english = command.foreign() ? "\n" + notices.render("passed-on-english", Map.of()) : "";
+        ReplyPart reply = context.release().notices().part(ReplyPart.Kind.ANSWER, command.notice(), Map.of());
         return actions.execute(new DialogAction.HandOver(), context)
-                .then(Mono.defer(() -> dialogs.say(
-                        context.with(context.before().withPassedOnAt(clock.instant())),
-                        ReplyPart.Kind.ANSWER.of(notices.render("passed-on", Map.of()) + english))));
+                .then(Mono.defer(() ->
+                        dialogs.say(context.with(context.before().withPassedOnAt(clock.instant())), reply)));
     }
 
     private Mono<TurnResult> deny(GeneralCommand.Deny command, MessageContext context) {

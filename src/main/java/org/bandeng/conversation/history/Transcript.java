@@ -174,6 +174,13 @@ public class Transcript {
                         order by m.id desc limit 10""", resident);
     }
 
+    /** Returns whether the bot has passed on words of the resident that fit nothing, and staff have not written since. */
+    public Mono<Boolean> hasUnreadWords(ResidentId resident) {
+        return sql.queryFirst(Boolean.class, """
+                select exists (select 1 from message where resident_id = $1 and interpretation like '%"unknown-words"%'
+                    and id > coalesce((select max(id) from message where resident_id = $1 and author = 'staff'), 0))""", resident);
+    }
+
     /** Returns whether a resident's picture, voice or video belongs to a redacted message. */
     public Mono<Boolean> isConfidential(ResidentId resident, long media) {
         return sql.queryFirst(

@@ -105,9 +105,9 @@ public sealed interface GeneralCommand extends Command {
     /**
      * Fits nothing that the bot knows, so a person must read it.
      *
-     * @param foreign whether the words are not Chinese
+     * @param notice the reply that says so
      */
-    record PassOn(boolean foreign) implements GeneralCommand {}
+    record PassOn(String notice) implements GeneralCommand {}
 
     /** Holds nothing that the bot can read, such as a link or a placeholder of WeChat. */
     record Unreadable() implements GeneralCommand {}

@@ -166,7 +166,7 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
             return Optional.of(command).filter(asks -> !hasBetterAnswer(asks));
         }
         if (command instanceof DialogCommand.Start start) {
-            return Optional.of(command).filter(any -> isReport(start) ? !onlyAsks(start) : !turn.isSmallTalk(start));
+            return Optional.of(command).filter(any -> isReport(start) ? !onlyAsks(start) : !isSmallTalk(start));
         }
         return (isAboutOffice() && rest(said.words()).isEmpty())
                         || (command.is(NO_ANSWER)
@@ -278,6 +278,14 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
 
     private boolean isReport(Command command) {
         return turn.starts(command, script -> script.opensTicket() && !script.answersQuestions());
+    }
+
+    private boolean isSmallTalk(Command start) {
+        return turn.starts(
+                start,
+                script -> !script.opensTicket()
+                        && script.head().about().isEmpty()
+                        && !script.head().examples().contains(said.text()));
     }
 
     /** A report that names neither a problem nor a place would only ask where. An office's own script may be for just that. */

@@ -2,6 +2,7 @@ package org.bandeng.interpreter.policy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import lombok.With;
@@ -44,6 +45,8 @@ record Turn(
         boolean takesOffer,
         List<Decision> attempts,
         Decision decision) {
+
+    private static final Set<String> SMALL_TALK = Set.of("chatter", "greeting", "thanks", "abuse", "advertising");
 
     static Turn of(Situation situation, Message message, List<Interpretation> readings) {
         return new Turn(
@@ -120,12 +123,11 @@ record Turn(
         return command instanceof DialogCommand.Start start && situation.isScript(start.script(), sort);
     }
 
-    /** Returns whether the command only starts a friendly reply, and not a script that the office has written for these words. */
+    /** Returns whether the command only starts a stock reply. An office's own script is none, although it has the same label. */
     boolean isSmallTalk(Command command) {
         return starts(
                 command,
-                script -> !script.opensTicket()
-                        && script.head().about().isEmpty()
+                script -> SMALL_TALK.contains(script.name())
                         && !script.head().examples().contains(said.text()));
     }
 

@@ -22,34 +22,47 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
     }
 
     Decision apply() {
+        boolean foreign = turn.message().isForeign();
         if (decision.has(EmergencyCommand.RaiseAlarm.class)) {
-            return turn.message().isForeign()
-                    ? with(decision.commands().stream(), new GeneralCommand.Inform("alarm-english"))
-                    : decision;
+            return foreign ? with(new GeneralCommand.Inform("alarm-english"), decision.commands().stream()) : decision;
         }
         if (turn.isExact() || turn.withStaff() || turn.situation().isInDanger() || decision.mayDecline()) {
             return decision;
         }
-        boolean answers =
-                turn.isAsked() && !decision.has(DialogCommand.AddDetail.class, DialogCommand.RepeatQuestion.class);
-        if (turn.message().isForeign() && !answers && !isLikely(Thresholds.TO_SPLIT)) {
-            return with(decision.commands().stream().filter(SubjectRule::adds), new GeneralCommand.PassOn(true));
-        }
-        if (decision.asks(Confirmation.Kind.DANGER)) {
-            // That question gives the numbers itself, and reaches staff if it stays unanswered.
-            return decision.flatMap(
-                    command -> turn.isSmallTalk(command) || fitsNothing(command) ? Stream.empty() : Stream.of(command));
-        }
-        return passedOn();
+        return foreign && isUnread() ? inEnglishToo() : inChinese();
     }
 
-    private Decision passedOn() {
+    private boolean isUnread() {
+        boolean answers =
+                turn.isAsked() && !decision.has(DialogCommand.AddDetail.class, DialogCommand.RepeatQuestion.class);
+        return !answers && !isLikely(Thresholds.TO_SPLIT);
+    }
+
+    private Decision inEnglishToo() {
+        return with(
+                passOn(),
+                Stream.concat(
+                        Stream.of(new GeneralCommand.Inform("passed-on-english")),
+                        decision.commands().stream().filter(SubjectRule::adds)));
+    }
+
+    private Decision inChinese() {
+        if (decision.asks(Confirmation.Kind.DANGER)) {
+            // A no ends that question, and the words must still reach somebody then.
+            return decision.flatMap(command -> turn.isSmallTalk(command) ? Stream.empty() : Stream.of(command))
+                    .map(command -> fitsNothing(command) && !turn.isAsked() ? passOn() : command);
+        }
         Command only = decision.only();
         if (only == null || turn.isAsked() || !fitsNothing(only) || isOpening()) {
             return decision;
         }
         // What may be a report still gets the question what has happened.
-        return with(Stream.of(only).filter(any -> isLikely(Thresholds.MAYBE_REPORT)), new GeneralCommand.PassOn(false));
+        return with(passOn(), Stream.of(only).filter(any -> isLikely(Thresholds.MAYBE_REPORT)));
+    }
+
+    /** The question about danger gives the numbers to call itself. */
+    private Command passOn() {
+        return new GeneralCommand.PassOn(decision.asks(Confirmation.Kind.DANGER) ? "passed-on-brief" : "passed-on");
     }
 
     private boolean fitsNothing(Command command) {
@@ -81,7 +94,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
                 || turn.isSurelySmallTalk();
     }
 
-    private Decision with(Stream<Command> kept, Command more) {
-        return decision.withCommands(Stream.concat(Stream.of(more), kept).toList());
+    private Decision with(Command first, Stream<Command> others) {
+        return decision.withCommands(Stream.concat(Stream.of(first), others).toList());
     }
 }

@@ -35,6 +35,12 @@ class ResidentActions {
                         phone.isEmpty() ? known.phone() : phone));
     }
 
+    /** After words that were only passed on, a new request starts a lease and an alert of its own. */
+    Mono<Void> handOver(MessageContext context) {
+        Mono<Boolean> ended = context.before().passedOnAt() == null ? Mono.empty() : residents.handBack(context.sender());
+        return ended.then(Mono.defer(() -> residents.handOver(context.sender())));
+    }
+
     /** Stores the home address if the place is in the directory. */
     Mono<Void> bindHome(DialogAction.BindHome bind, MessageContext context) {
         return Mono.justOrEmpty(TicketActionExecutor.place(bind.place(), context))

@@ -123,6 +123,7 @@ class TicketNotifications {
                 .unanswered(resident)
                 .filter(words -> dialogs.release().soundsLikeReport(words))
                 .hasElements()
+                .flatMap(reports -> reports ? Mono.just(true) : transcript.hasUnreadWords(resident))
                 .flatMap(waits -> waits
                         ? Mono.<Void>empty()
                         : residents.handBack(resident).then());

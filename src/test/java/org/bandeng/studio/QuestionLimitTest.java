@@ -113,6 +113,14 @@ class QuestionLimitTest {
         assertThat(says(DOUBTFUL, "好的", "嗯")).contains("119", "救命").doesNotContain("？");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"救命", "是"})
+    void aLateYesRaisesTheAlarmForTheFirstWords(String answer) {
+        says(DOUBTFUL, "好的", "嗯", answer);
+
+        assertThat(talk.opened()).anyMatch(ticket -> ticket.urgent() && ticket.summary().contains(DOUBTFUL));
+    }
+
     /** Returns the reply to the last message. */
     private String says(String... messages) {
         String reply = "";

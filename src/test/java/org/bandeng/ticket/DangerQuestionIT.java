@@ -45,6 +45,19 @@ class DangerQuestionIT extends TownStories {
     }
 
     @Test
+    void anotherReportIsNotQuoted() {
+        TestResident resident = livingAt("5号楼3单元201");
+        resident.says(DOUBTFUL);
+        resident.says("另外7号楼1单元301半夜打麻将吵得睡不着");
+
+        assertThat(pushesAfter(Duration.ofMinutes(3)))
+                .singleElement()
+                .asString()
+                .contains(DOUBTFUL)
+                .doesNotContain("打麻将");
+    }
+
+    @Test
     void askingAgainBringsNoSecondPush() {
         TestResident resident = livingAt("5号楼3单元201");
         resident.says(DOUBTFUL);

@@ -56,9 +56,10 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
         NotificationTexts texts = context.release().notices();
         return switch (asked.kind()) {
             case ABANDON -> dialogs.runTurn(context, QuestionLimit.safeAnswer(words));
+            // It is not asked again, but a late yes still raises the alarm for the first words.
             case DANGER ->
                 dialogs.say(
-                        context,
+                        context.with(context.before().withConfirmation(asked)),
                         texts.render(
                                 asked.isAboutCrisis(texts) ? "danger-unanswered-crisis" : "danger-unanswered",
                                 phone(asked, texts)));

@@ -51,8 +51,8 @@ public class DangerQuestions {
     }
 
     /**
-     * Marks the question and the resident's later ones as told, and returns what they have written since. Returns empty if it has been
-     * answered meanwhile, or another instance was first. Call it in the transaction that tells staff.
+     * Marks the question and the resident's later ones as told, and returns what they have written since, up to another report, which may
+     * be confidential. Returns empty if the question has been answered meanwhile, or another instance was first. Call it in the transaction that tells staff.
      */
     public Mono<String> claim(Overdue question) {
         return sql.query(Long.class, """
@@ -63,7 +63,11 @@ public class DangerQuestions {
                 .flatMap(claimed ->
                         sql.queryFirst(String.class, """
                         select coalesce(string_agg(content, ' / ' order by id), '') from (
-                            select id, content from message where resident_id = $1 and id >= $2 and direction = 'in'
-                                and kind in ('text', 'voice') and content <> '' order by id limit $3) said""", question.residentId(), question.messageId(), MAX_MESSAGES));
+                            select m.id, m.content from message m join message asked on asked.id = $2
+                            where m.resident_id = $1 and m.id >= $2 and m.direction = 'in' and m.kind in ('text', 'voice') and m.content <> ''
+                                and (m.ticket_id is null or m.ticket_id = asked.ticket_id)
+                                and not exists (select 1 from message other where other.resident_id = $1 and other.id > $2 and other.id <= m.id
+                                    and other.interpretation ~ '"verb":"Start"(?![^}]*"(thanks|chat)")')
+                            order by m.id limit $3) said""", question.residentId(), question.messageId(), MAX_MESSAGES));
     }
 }

@@ -22,6 +22,7 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.nlu.danger.DangerSigns;
+import org.bandeng.nlu.danger.HazardWords;
 import org.bandeng.notification.ChatQuestion;
 
 /** Makes the command for words that a model takes for the answer to an open question. */
@@ -84,9 +85,7 @@ public record AnswerBuilder(Situation situation, Message message) {
                     : new EmergencyBuilder(situation, message).stillInDanger();
         }
         if (asked.kind() == Confirmation.Kind.DANGER) {
-            boolean newSign =
-                    message.dangerSign().isPresent() && !YesNo.hasDenialOfDanger(message.text(), situation.texts());
-            return newSign || YesNo.affirmsDanger(message.text(), situation.texts())
+            return hasNewSign(asked) || YesNo.affirmsDanger(message.text(), situation.texts())
                     ? confirmedAlarm(asked)
                     : guessedDenial(asked);
         }
@@ -103,6 +102,13 @@ public record AnswerBuilder(Situation situation, Message message) {
                 CandidateMatcher.match(words.text(), listed)
                         .map(one -> List.of(one.value()))
                         .orElse(asked.tickets()));
+    }
+
+    /** 着火是昨天的事 only repeats the sign that was asked about. */
+    private boolean hasNewSign(Confirmation asked) {
+        return message.dangerSign().isPresent()
+                && !HazardWords.kindsIn(asked.words()).containsAll(HazardWords.kindsIn(message.text()))
+                && !YesNo.hasDenialOfDanger(message.text(), situation.texts());
     }
 
     /** A guess that there is no danger counts only beside a listed denial. Otherwise the bot asks again, and keeps the words for the alarm. */

@@ -186,7 +186,7 @@ public record ExactCommands(Situation situation, Message message) {
             return Optional.of(new EmergencyBuilder(situation, message).update(open, "hurry", false));
         }
         if (events.contains("emergency")) {
-            return Optional.of(new EmergencyBuilder(situation, message).alarm(message.alarm(), message.text()));
+            return Optional.of(alarm());
         }
         if (situation.askingScript().filter(asking -> !asking.isFallback()).isPresent()
                 && !script.head().interrupts()) {
@@ -196,6 +196,14 @@ public record ExactCommands(Situation situation, Message message) {
                 situation.sender().withStaff() && !ownBusiness
                         ? new GeneralCommand.MessageToStaff()
                         : new ReportBuilder(situation, message).start(script, message.words()));
+    }
+
+    /** After the question about danger, 救命 is about the words that led to it. */
+    private Command alarm() {
+        return situation
+                .confirmation(Confirmation.Kind.DANGER)
+                .map(asked -> new AnswerBuilder(situation, message).confirmedAlarm(asked))
+                .orElseGet(() -> new EmergencyBuilder(situation, message).alarm(message.alarm(), message.text()));
     }
 
     private Optional<Command> navigation() {

@@ -144,14 +144,20 @@ public class FeatureHandlers implements CommandHandlers {
                         new ChatCommand.Arguments(question.subject(), words, comment),
                         !question.continuous(),
                         context,
-                        // A vote may be changed, and a note followed by another, as often as the resident likes.
-                        notice -> question.type() == ChatQuestion.Type.TEXT
-                                        && question.followUp()
-                                        && !command.hasFlag(ChatCommand.Flag.PICTURES)
-                                ? withinLimit(notice, question, words, command)
+                        notice -> mayBeAskedAgain(question, command, comment)
+                                ? withinLimit(notice, question, comment.isEmpty() ? words : comment, command)
                                 : notice))
                 .switchIfEmpty(Mono.defer(() -> questions.close(context, question.command(), question.subject()))
                         .then(Mono.empty()));
+    }
+
+    /** A vote may be changed, and a note or a visit's finding followed by another, as often as the sender likes. */
+    private static boolean mayBeAskedAgain(ChatQuestion question, ChatCommand command, String comment) {
+        return question.type() == ChatQuestion.Type.TEXT
+                ? question.followUp() && !command.hasFlag(ChatCommand.Flag.PICTURES)
+                : command.hasFlag(ChatCommand.Flag.STRICT)
+                        && !command.hasFlag(ChatCommand.Flag.URGENT)
+                        && !comment.isEmpty();
     }
 
     /**

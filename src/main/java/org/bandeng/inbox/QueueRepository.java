@@ -210,7 +210,7 @@ public class QueueRepository {
                 """
                 select resident_id, ids as message_ids from (
                     select resident_id, array_agg(id order by id desc) as ids, max(id) as latest from message
-                    where $4 and id > (select max(id) from message) - $7 and author in ('resident', 'staff') and kind in ('text', 'voice')
+                    where $4 and id > coalesce((select id from message order by id desc offset $7 limit 1), 0) and author in ('resident', 'staff') and kind in ('text', 'voice')
                         and case when content like any($10::text[]) then content ~* $6 end
                     group by resident_id) found join residents r on r.id = resident_id
                 where not starts_with(open_id, $8) order by latest desc limit $9""",

@@ -214,6 +214,20 @@ class NegotiationStoriesIT extends TownStories {
     }
 
     @Test
+    void consentIsNotAskedAThirdTime() throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "title=空调滴水", "parties=李女士\n周先生");
+        TestResident li = joins(topic, "李女士");
+        TestResident zhou = joins(topic, "周先生");
+        li.says("我正在跟爱人闹离婚");
+        sends(topic, "/entries/offer");
+        hears(li, "可以给对方看吗");
+        li.says("可以，但是别提我爱人");
+
+        assertThat(li.says("给他看，不过要说得含糊点")).contains("没有当成您的回答");
+        assertThat(readBy(zhou, topic)).doesNotContain("闹离婚");
+    }
+
+    @Test
     void aTemplateWithoutTheWordsAsksForNoConsent() throws Exception {
         String topic = sends("/inbox/topics", "/closed", "title=空调滴水", "parties=李女士\n周先生");
         TestResident li = joins(topic, "李女士");

@@ -17,7 +17,7 @@ stories:
 
   - case: 说到老人孩子，不当闲聊
     turns:
-      - resident: 我妈身上好冷
+      - resident: 我妈不吃了
         does: [HandOver]
         bot:
           - 这句话我没看明白，已经记下，转给工作人员了，他们看到后会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。
@@ -27,6 +27,5 @@ stories:
       - resident: Something is wrong with my neighbour
         does: [HandOver]
         bot:
-          - |-
-            这句话我没看明白，已经记下，转给工作人员了，他们看到后会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。
-            I can only read Chinese, so I have passed your message to our staff. They will reply here. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police).
+          - 这句话我没看明白，已经记下，转给工作人员了，他们看到后会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。
+          - "I can only read Chinese, so I have passed your message to our staff. They will reply here. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police)."

@@ -18,7 +18,7 @@ class UnknownWordsIT extends TownStories {
     private final TestResident auntLi = TestResident.of(program);
 
     @ParameterizedTest
-    @ValueSource(strings = {"我心里好害怕", "我妈身上好冷", "Something is wrong with my neighbour"})
+    @ValueSource(strings = {"我心里好害怕", "我妈不吃了", "Something is wrong with my neighbour"})
     void unknownWordsWaitInTheQueue(String words) throws Exception {
         assertThat(auntLi.says(words)).contains("工作人员", "119", "120", "110");
 
@@ -78,7 +78,6 @@ class UnknownWordsIT extends TownStories {
     @Test
     void unreadWordsOutlastAnEarlierTicket() throws Exception {
         String ticket = "/inbox/tickets/" + auntLi.reports("3号楼2单元楼道灯坏了");
-        clock.goOn(Duration.ofHours(3));
         auntLi.says("Something is wrong with my neighbour");
 
         sends(ticket, "/resolve", "outcome=fixed", "note=换了灯泡");

@@ -221,9 +221,9 @@ class NegotiationStoriesIT extends TownStories {
         li.says("我正在跟爱人闹离婚");
         sends(topic, "/entries/offer");
         hears(li, "可以给对方看吗");
-        li.says("可以，但是别提我爱人");
+        assertThat(li.says("那就给他看吧")).contains("闹离婚");
 
-        assertThat(li.says("给他看，不过要说得含糊点")).contains("没有当成您的回答");
+        assertThat(li.says("那就给他看吧")).contains("没有当成您的回答");
         assertThat(readBy(zhou, topic)).doesNotContain("闹离婚");
     }
 

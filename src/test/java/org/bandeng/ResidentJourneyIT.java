@@ -179,9 +179,9 @@ class ResidentJourneyIT {
     }
 
     @Test
-    void anUnrecognizedReportStillOpensATicket() {
-        assertThat(auntLi.says("asdf qwer")).contains("具体是什么情况");
-        assertThat(auntLi.says("zxcv")).contains("登记好了");
+    void unreadableWordsAreKeptForStaff() {
+        assertThat(auntLi.says("asdf qwer")).contains("转给工作人员");
+        assertThat(auntLi.says("zxcv")).contains("转给工作人员");
         assertThat(program.rows(
                         "select content from message m join resident r on r.id = m.resident_id where r.open_id = '%s'"
                                         .formatted(auntLi.openId())

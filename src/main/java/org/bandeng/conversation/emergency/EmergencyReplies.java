@@ -101,12 +101,15 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
     /** The bot asks about the danger on a mere guess, or not at all. It leaves the standing line only for a plain statement. */
     private boolean isSaidToBeOver(KnownTicket alarm, Triage before, Triage now, TurnResult result) {
         StoredConversation.Emergency stored = result.after().emergency();
-        boolean doubted = asksAboutDanger(result)
-                || (now.needsStaff()
-                        && !now.isSelfHarm()
-                        && before.hazards().containsAll(now.hazards())
-                        && !hasAdvice(now));
-        return (doubted && AlarmDenial.saysSafe(words, analyses()) && !QuestionForms.isQuestion(words))
+        boolean unasked = now.needsStaff()
+                && !now.isSelfHarm()
+                && before.hazards().containsAll(now.hazards())
+                && !hasAdvice(now)
+                && !context.read(words, "").place().named();
+        boolean safe = asksAboutDanger(result)
+                ? AlarmDenial.saysSafe(words, analyses())
+                : unasked && AlarmDenial.plainlySaysSafe(words, analyses());
+        return (safe && !QuestionForms.isQuestion(words))
                 || (stored != null && stored.ticket().equals(alarm.number()) && stored.calledOffAt() != null);
     }
 

@@ -46,7 +46,7 @@ final class WordTopics {
     /** Nobody is cooled once any message has spoken of cold. */
     private static String temperature(Triage triage, Set<CardEvidence> words) {
         Hazard hazard = triage.hazard();
-        boolean hurt = triage.casualty() != Triage.Casualty.NONE;
+        boolean hurt = triage.casualty() != Triage.Casualty.NONE || hazard == Hazard.GENERAL;
         if (words.contains(CardEvidence.COLD) && hurt && !hazard.isSelfHarm() && !NOT_WARMED.contains(hazard)) {
             return COLD;
         }

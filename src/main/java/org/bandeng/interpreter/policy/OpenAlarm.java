@@ -131,6 +131,10 @@ final class OpenAlarm {
         if (emergency.calledOff() || triage.isSelfHarm() || triage.needsStaff() || tellsOfFurtherDanger()) {
             return false;
         }
+        // No model reads these words, and their writer could not read the question.
+        if (message.isForeign()) {
+            return false;
+        }
         if (decision.any(this::ends) || asksToEnd(decision)) {
             return exact || !needsAdvice();
         }

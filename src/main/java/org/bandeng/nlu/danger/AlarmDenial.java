@@ -12,6 +12,9 @@ public final class AlarmDenial {
     /** A wrong guess only costs a question, and the alarm stands. */
     private static final double TO_ASK = 0.6;
 
+    /** Above the two thirds that two of the three labels get for unknown words. */
+    private static final double PLAIN = 0.8;
+
     private AlarmDenial() {}
 
     public static boolean isIn(String text, TextAnalyses analyses) {
@@ -22,6 +25,12 @@ public final class AlarmDenial {
     public static boolean saysSafe(String text, TextAnalyses analyses) {
         Map<String, Double> meanings = Shipped.CLASSIFIER.probabilities(text, analyses);
         return meanings.getOrDefault("denial", 0.0) + meanings.getOrDefault("over", 0.0) >= TO_ASK;
+    }
+
+    /** Returns the same where nothing else suggests it. Words that the model does not know, such as an address, say nothing. */
+    public static boolean plainlySaysSafe(String text, TextAnalyses analyses) {
+        Map<String, Double> meanings = Shipped.CLASSIFIER.probabilities(text, analyses);
+        return meanings.getOrDefault("denial", 0.0) + meanings.getOrDefault("over", 0.0) >= PLAIN;
     }
 
     /** Reads the packaged examples, by label. */

@@ -76,6 +76,8 @@ final class Findings {
                 || !Collections.disjoint(needed, evidence)
                 || (!hazard.isSelfHarm()
                         && hazard != Hazard.CARDIAC_ARREST
+                        // Cold has the same signs, and this card would send a freezing person outdoors.
+                        && !(hazard == Hazard.CARBON_MONOXIDE && evidence.contains(CardEvidence.COLD))
                         && overall(HazardRules.labelsOf(hazard)) >= DESCRIBED);
     }
 

@@ -58,3 +58,9 @@ stories:
       - resident: 老槐树底下
         opens: { category: lighting, place: 老槐树底下, summary: 路灯坏了，坏三天了 }
         bot: [/登记好了/]
+
+  - case: 不住的地方，不记成住址
+    turns:
+      - resident: 我不住3号楼了
+        bot:
+          - 好的，您住几号楼几单元？比如“3号楼2单元501”。

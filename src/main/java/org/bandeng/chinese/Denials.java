@@ -5,8 +5,8 @@ import java.util.List;
 /** Finds what a text denies: 3号楼 in 不是3号楼 是5号楼. */
 public final class Denials {
 
-    /** The words that begin a denial. 是不是 and 在不在 ask, and 不在家 says where somebody is. */
-    public static final String WORDS = "(?<!是)不是|不叫|并非|(?<!(?<![现实])在)[不没]在(?![家意乎])";
+    /** The words that begin a denial. 是不是 and 在不在 ask, 不在家 says where somebody is, and 关不住 denies no home. */
+    public static final String WORDS = "(?<!是)不是|不叫|并非|(?<!(?<![现实])在)[不没]在(?![家意乎])|(?<=[我俺们也都经就在])不住在?";
 
     /** Its group is what is denied. 不是坏了吗 and 不是我说 deny nothing. */
     public static final TextPattern PATTERN =

@@ -26,7 +26,7 @@ signs:
     words: [有人打架, 有人在打架, 有人打人, 有人在打人, 有人斗殴, 打群架, 动粗, 有人动手, 有人行凶]
   missing:
     call: "110"
-    words: [有人走失, 有人失踪]
+    words: [有人走失, 有人失踪, son is missing, daughter is missing, child is missing, kid is missing, mother is missing, father is missing]
   help:
     call: "119"
     words: [有人被困, 人被困住, 困在车里, 困在车内, jiuming]
@@ -34,12 +34,12 @@ signs:
 # These are signs only if they are said of one of the "people": directly after them ("next") or anywhere behind them ("later").
 # The "adverbs" are skipped.
 personal:
-  people: [外孙女, 孙女儿, 小孩子, 小朋友, 孩子, 小孩, 娃娃, 娃儿, 娃, 宝宝, 婴儿, 孙子, 孙女, 外孙, 儿子, 女儿, 闺女, 男孩, 女孩,
+  people: [外孙女, 孙女儿, 小孩子, 小朋友, 孩子, 小孩, 娃娃, 娃儿, 娃, 宝宝, 婴儿, 孙子, 孙女, 外孙, 儿子, 女儿, 闺女, 男孩, 女孩, 个仔,
     老爷子, 老头子, 老太太, 老婆子, 老人家, 老人, 老伴儿, 老伴, 老头, 爷爷, 奶奶, 外公, 外婆, 姥爷, 姥姥, 公公, 婆婆, 岳父, 岳母, 父亲, 母亲, 爸爸, 妈妈, 我爸, 我妈, 俺爹, 俺娘, 大爷, 大妈]
   adverbs: [突然, 忽然, 刚刚, 刚才, 一转眼, 一直, 已经, 正在, 开始, 发高烧, 发烧, 高烧, 烧得, 烧到, 仍然, 还是, 又, 也, 都, 还, 就, 刚, 仍, " "]
   next:
-    injury: [抽风, 在抽风, 抽起来, 抽过去, 抽了过去, 抽筋翻白眼]
-    missing: [不见了, 不见啦, 不见咗, 找不到了, 找不着了, 找不见了, 没影了, 走丢, 跑丢, 走失, 走散, 失踪, 失联]
+    injury: [抽风, 扯风, 在抽风, 抽起来, 抽过去, 抽了过去, 抽筋翻白眼]
+    missing: [不见了, 不见啦, 不见咗, 唔见咗, 找不到了, 找不着了, 找不见了, 没影了, 走丢, 跑丢, 走失, 走散, 失踪, 失联]
   later:
     injury: [抽搐, 惊厥]
     missing: [现在没到家, 现在没回家, 现在没回来, 现在没有到家, 现在没有回家, 现在没有回来, 这会儿没到家, 这会儿没回, 至今未归, 一夜没回, 一夜未归, 一晚上没回, 一宿没回, 小时没回家, 小时了没回, 天黑了没回]

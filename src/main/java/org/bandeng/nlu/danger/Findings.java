@@ -76,9 +76,15 @@ final class Findings {
                 || !Collections.disjoint(needed, evidence)
                 || (!hazard.isSelfHarm()
                         && hazard != Hazard.CARDIAC_ARREST
-                        // Cold has the same signs, and this card would send a freezing person outdoors.
-                        && !(hazard == Hazard.CARBON_MONOXIDE && evidence.contains(CardEvidence.COLD))
+                        && !rulesOut(hazard)
                         && overall(HazardRules.labelsOf(hazard)) >= DESCRIBED);
+    }
+
+    /** Cold has the same signs as fumes, whose card would send a freezing person outdoors. So there the words must name a source. */
+    boolean rulesOut(Hazard hazard) {
+        return hazard == Hazard.CARBON_MONOXIDE
+                && evidence.contains(CardEvidence.COLD)
+                && !evidence.contains(CardEvidence.GAS);
     }
 
     /** Returns the probability that the message as a whole has one of the labels. */

@@ -81,7 +81,7 @@ class CommandPolicyTest {
             assigned  | 那就下午三点       | WORK:tell-resident t1 0.9            | Work
             assigned  | 那就下午三点       | WORK:tell-resident t1 0.5            | Inform
             survey    | 1分好还是5分好     | RATE:5 t1 1                          | Rate 0
-            danger    | 别问了快点         | ANSWER 0 1                           | RaiseAlarm
+            danger    | 别问了快点         | ANSWER 0 1                           | confirm DANGER []
             danger    | 没有               | ANSWER 0 1                           | Deny
             fire      | 我是打个比方       | NO_DANGER - 0.9                      | confirm STILL_DANGER [t1]
             fire      | 我是打个比方       | NO_DANGER - 0.75                     | confirm STILL_DANGER [t1]

@@ -118,7 +118,8 @@ class QuestionLimitTest {
     void aLateYesRaisesTheAlarmForTheFirstWords(String answer) {
         says(DOUBTFUL, "好的", "嗯", answer);
 
-        assertThat(talk.opened()).anyMatch(ticket -> ticket.urgent() && ticket.summary().contains(DOUBTFUL));
+        assertThat(talk.opened())
+                .anyMatch(ticket -> ticket.urgent() && ticket.summary().contains(DOUBTFUL));
     }
 
     /** Returns the reply to the last message. */

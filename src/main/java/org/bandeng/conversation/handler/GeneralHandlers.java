@@ -108,8 +108,8 @@ public class GeneralHandlers implements CommandHandlers {
     private Mono<TurnResult> passOn(GeneralCommand.PassOn command, MessageContext context) {
         ReplyPart reply = context.release().notices().part(ReplyPart.Kind.ANSWER, command.notice(), Map.of());
         return actions.execute(new DialogAction.HandOver(), context)
-                .then(Mono.defer(() ->
-                        dialogs.say(context.with(context.before().withPassedOnAt(clock.instant())), reply)));
+                .then(Mono.defer(
+                        () -> dialogs.say(context.with(context.before().withPassedOnAt(clock.instant())), reply)));
     }
 
     private Mono<TurnResult> deny(GeneralCommand.Deny command, MessageContext context) {

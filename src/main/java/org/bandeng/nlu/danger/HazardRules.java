@@ -140,7 +140,9 @@ final class HazardRules {
 
     private static void sharpen(List<Hazard> all, Findings message) {
         for (Rule rule : RULES) {
-            if (!Collections.disjoint(all, rule.known) && message.anywhere(rule.labels) >= LIKELY && !message.rulesOut(rule.means)) {
+            if (!Collections.disjoint(all, rule.known)
+                    && message.anywhere(rule.labels) >= LIKELY
+                    && !message.rulesOut(rule.means)) {
                 all.add(rule.means);
             }
         }

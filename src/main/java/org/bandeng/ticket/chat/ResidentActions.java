@@ -37,7 +37,8 @@ class ResidentActions {
 
     /** After words that were only passed on, a new request starts a lease and an alert of its own. */
     Mono<Void> handOver(MessageContext context) {
-        Mono<Boolean> ended = context.before().passedOnAt() == null ? Mono.empty() : residents.handBack(context.sender());
+        Mono<Boolean> ended =
+                context.before().passedOnAt() == null ? Mono.empty() : residents.handBack(context.sender());
         return ended.then(Mono.defer(() -> residents.handOver(context.sender())));
     }
 

@@ -11,11 +11,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.bandeng.data.CannotStartException;
 import org.jspecify.annotations.Nullable;
 
 /** The data directory, locked by one running instance. The operating system releases the lock however the process ends. */
 final class DataDirectory implements AutoCloseable {
+
+    /** Closing any channel to a lock's file releases this process's lock, so the files of these directories are not opened again. */
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path path;
     private final FileChannel lock;
@@ -65,6 +70,7 @@ final class DataDirectory implements AutoCloseable {
                     ByteBuffer.wrap(
                             String.valueOf(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII)),
                     0);
+            HELD.add(path.toAbsolutePath().normalize());
             return new DataDirectory(path, channel);
         } catch (IOException e) {
             throw new CannotStartException(
@@ -76,6 +82,9 @@ final class DataDirectory implements AutoCloseable {
 
     /** Returns whether a running instance has locked the directory. */
     static boolean isLocked(Path path) throws IOException {
+        if (HELD.contains(path.toAbsolutePath().normalize())) {
+            return true;
+        }
         Path file = path.resolve("bandeng.lock");
         if (!Files.exists(file)) {
             return false;
@@ -123,6 +132,7 @@ final class DataDirectory implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        HELD.remove(path.toAbsolutePath().normalize());
         lock.close();
     }
 }

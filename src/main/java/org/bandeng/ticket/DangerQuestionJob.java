@@ -81,7 +81,7 @@ class DangerQuestionJob {
         String home = directory.nameOf(resident.home()) + resident.homeRoom();
         return Notice.of(NOTICE)
                 .with("text", Excerpt.of(words, MAX_LENGTH))
-                .with("place", home.isEmpty() ? notifications.text(Notice.of("work-danger-no-home")) : home)
+                .with("place", home.isEmpty() ? notifications.text(Notice.of("danger-no-home")) : home)
                 .with("time", TIME.format(question.at().atZone(clock.getZone())))
                 // Erasing the resident finds the copy of their words by this.
                 .with("sender", resident.id().value())

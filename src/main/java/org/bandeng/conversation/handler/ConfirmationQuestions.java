@@ -63,7 +63,7 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                         texts.render(
                                 asked.isAboutCrisis(texts) ? "danger-unanswered-crisis" : "danger-unanswered",
                                 phone(asked, texts)));
-            case WORK -> dialogs.say(context, texts.render("work-unanswered", Map.of()));
+            case WORK -> dialogs.say(context, texts.render("unanswered-work", Map.of()));
             case WITHDRAW, SOLVED, RESTORE, STILL_DANGER, TODAY, REPAIR, RELOCATE -> {
                 String notice =
                         asked.kind() == Confirmation.Kind.STILL_DANGER ? "still-danger-unanswered" : "unanswered";

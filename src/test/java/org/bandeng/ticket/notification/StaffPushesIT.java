@@ -183,7 +183,7 @@ class StaffPushesIT extends PushStories {
                         assertThat((String) row.get("said")).contains("市政").doesNotContain("单元", "砸墙", "4321", PHONE));
     }
 
-    /** A new kind of push needs a case here, or in NewsForStaffIT, BlockedCarIT or DeliveredKnowledgeIT. */
+    /** A new kind of push needs a case here, or in NewsForStaffIT, BlockedCarIT, DangerQuestionIT or DeliveredKnowledgeIT. */
     @Test
     void noKindOfPushIsLeftOut() {
         assertThat(NotificationFiles.names())
@@ -236,6 +236,7 @@ class StaffPushesIT extends PushStories {
                         "work-no-danger",
                         "work-referral-answered",
                         "work-referral-done",
+                        "work-danger-unanswered",
                         "work-voice");
     }
 

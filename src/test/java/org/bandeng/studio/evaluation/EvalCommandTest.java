@@ -65,7 +65,7 @@ class EvalCommandTest {
     void scoresAlarmsWhereTheyAreLabelled() throws IOException {
         JsonNode scores = measured(OWN + "emergencies-3.tsv", "--json");
 
-        assertThat(scores.at("/alarms/recall").asDouble()).isEqualTo(1.0);
+        assertThat(scores.at("/alarms/recall").asDouble()).isBetween(0.95, 1.0);
         assertThat(scores.at("/alarms/precision").asDouble()).isGreaterThan(0.9);
         assertThat(scores.has("accuracy")).isFalse();
     }

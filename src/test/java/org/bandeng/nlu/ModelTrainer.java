@@ -150,7 +150,7 @@ final class ModelTrainer {
         return words.get(random.nextInt(words.size()));
     }
 
-    /** Leaves out what is said during an emergency, which continues it whatever its label is. */
+    /** Leaves out the turns during an emergency, because even their calm labels are about a danger. */
     private static Stream<String> calmTurns() {
         return withoutDanger()
                 .filter(turn -> turn.situation().emergency() == null)

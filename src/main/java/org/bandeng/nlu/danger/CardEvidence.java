@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.WordList;
 
-/** What the words themselves point to, whatever a model guesses. The lists are under {@code evidence} in {@code emergency-words.yaml}. */
+/** A danger or symptom that the words themselves name. The lists are under {@code evidence} in {@code emergency-words.yaml}. */
 @SuppressWarnings("ImmutableEnumChecker") // A WordList never changes.
 public enum CardEvidence {
     FIRE,

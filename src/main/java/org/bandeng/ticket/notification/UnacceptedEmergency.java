@@ -12,7 +12,7 @@ import org.bandeng.ticket.TicketNumber;
  *
  * @param eventId the event that assigned it
  * @param byStaff whether a colleague assigned it
- * @param raisedBy the event since which an alert counts: the alarm began, or whoever had it has declined
+ * @param raisedBy the event from which alerts count: the start of the alarm, or its last assignee's refusal
  */
 record UnacceptedEmergency(
         long ticketId,

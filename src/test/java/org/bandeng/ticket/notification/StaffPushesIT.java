@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.StaffMember.Role;
-import org.bandeng.dialog.yaml.NotificationFiles;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.OnHold;
@@ -30,18 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends each kind of push to each role and scope. */
 class StaffPushesIT extends PushStories {
-
-    private static final String REPLIES =
-            "work-(action-.*|ask|words|denied|unclear|appointment-(.*-reply|which|mention))";
-
-    private static final String[] ABOUT_A_VISIT = {
-        "work-appointment-proposed",
-        "work-appointment-agreed",
-        "work-appointment-declined",
-        "work-appointment-kept",
-        "work-appointment-cancelled",
-        "work-appointment-reminder"
-    };
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -157,10 +144,11 @@ class StaffPushesIT extends PushStories {
         visits.cancel(number, Actor.RESIDENT, WORDS).block();
 
         assertThat(pushes(repairer, number))
-                .containsKeys(ABOUT_A_VISIT)
+                .containsKeys(StaffPushKindsTest.ABOUT_A_VISIT)
                 .allSatisfy((notice, text) -> assertThat(text).contains(ROOM).doesNotContain(PHONE));
         assertThat(pushes(repairer, number).get("work-appointment-proposed")).contains(WORDS);
-        assertThat(others).allSatisfy(other -> assertThat(pushes(other, number)).doesNotContainKeys(ABOUT_A_VISIT));
+        assertThat(others).allSatisfy(other -> assertThat(pushes(other, number))
+                .doesNotContainKeys(StaffPushKindsTest.ABOUT_A_VISIT));
     }
 
     /** Who has asked the party may no longer see the ticket. */
@@ -181,63 +169,6 @@ class StaffPushesIT extends PushStories {
                 .hasSize(2)
                 .allSatisfy(row ->
                         assertThat((String) row.get("said")).contains("市政").doesNotContain("单元", "砸墙", "4321", PHONE));
-    }
-
-    /** A new kind of push needs a case here, or in NewsForStaffIT, BlockedCarIT, DangerQuestionIT or DeliveredKnowledgeIT. */
-    @Test
-    void noKindOfPushIsLeftOut() {
-        assertThat(NotificationFiles.names())
-                .filteredOn(name -> name.startsWith("work-") && !name.matches(REPLIES))
-                .contains(ABOUT_A_VISIT)
-                .filteredOn(name -> !List.of(ABOUT_A_VISIT).contains(name))
-                .containsExactlyInAnyOrder(
-                        "work-offered",
-                        "work-reminder",
-                        "work-overdue",
-                        "work-urged",
-                        "work-added",
-                        "work-resumed",
-                        "work-mentioned",
-                        "work-withdrawn",
-                        "work-unassigned",
-                        "work-merged",
-                        "work-taken",
-                        "work-taken-urgent",
-                        "work-passed-on",
-                        "work-passed-on-urgent",
-                        "work-alerted",
-                        "work-relocated",
-                        "work-place-renamed",
-                        "work-deadline-changed",
-                        "work-postponed",
-                        "work-resolved",
-                        "work-details",
-                        "work-merged-in",
-                        "work-unmerged",
-                        "work-unfollowed",
-                        "work-rating-comment",
-                        "work-because-carried-on",
-                        "work-because-low-mark",
-                        "work-because-not-fixed",
-                        "work-away",
-                        "work-away-jobs",
-                        "work-away-entered",
-                        "work-back",
-                        "work-back-entered",
-                        "work-car-hint",
-                        "work-car-owner",
-                        "work-car-unreached",
-                        "work-present-state",
-                        "work-no-longer-yours",
-                        "work-contact",
-                        "work-outside",
-                        "work-today",
-                        "work-today-label",
-                        "work-no-danger",
-                        "work-referral-answered",
-                        "work-referral-done",
-                        "work-danger-unanswered",
-                        "work-voice");
     }
 
     private void goesThroughEverything(TicketNumber number, Colleague assignee, Colleague mentioned) {

@@ -64,8 +64,7 @@ public record Plan(
                 situation.withWordsChanged(message::unmasked),
                 message.written(),
                 readings.stream()
-                        .map(each -> new Interpretation(
-                                each.commands(), each.probability(), message.unmasked(each.labels())))
+                        .map(each -> each.withLabels(message.unmasked(each.labels())))
                         .toList(),
                 message.unmasked(decisions),
                 results.stream().map(CommandPolicy.Result::rules).toList(),

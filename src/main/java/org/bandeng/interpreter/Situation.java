@@ -68,9 +68,15 @@ public record Situation(
      *
      * @param ticket its number; empty if the subject is a feature's
      * @param otherMatter the words for which the reply has offered 另一件事; empty if there are none
+     * @param story what the person has gone on to say since the ticket's report, in order and with the directory's names
      */
     public record Latest(
-            String ticket, @Nullable ChatQuestion question, boolean ours, Duration age, String otherMatter) {}
+            String ticket, @Nullable ChatQuestion question, boolean ours, Duration age, String otherMatter, List<String> story) {}
+
+    /** Returns what the sender has added to a ticket's report while it has been their subject. The names are not masked. */
+    public List<String> storyOf(KnownTicket ticket) {
+        return latest != null && latest.ticket.equals(ticket.number()) ? latest.story : List.of();
+    }
 
     /** Changes what the sender has written before, and the options of features, which they may repeat. */
     public Situation withWordsChanged(UnaryOperator<String> change) {

@@ -1,5 +1,7 @@
 package org.bandeng.conversation.reply;
 
+import java.util.stream.Stream;
+import java.util.List;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +34,7 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
         Optional<StoredSubject> continued = Optional.ofNullable(before)
                 .filter(last ->
                         last.ticket().equals(subject.ticket()) && Objects.equals(last.question(), subject.question()));
+List<String> story = Stream.concat(continued.stream().flatMap(last -> last.story().stream()), Stream.of(plan.text())).limit(12).toList();
         boolean repeated = subject.added()
                 && plan.subject() instanceof Subject.OfTicket about
                 && !about.ours()
@@ -40,10 +43,10 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
         TurnResult reply = repeated ? shortened(result) : result;
         if (plan.offersOtherMatter(decision) && !result.reply().isEmpty()) {
             return offering(reply, decision)
-                    .withState(result.after().withSubject(subject.withOtherMatter(plan.text())));
+                    .withState(result.after().withSubject(subject.withStory(story).withOtherMatter(plan.text())));
         }
         String earlier = continued.map(StoredSubject::otherMatter).orElse("");
-        return reply.withState(result.after().withSubject(subject.withOtherMatter(earlier)));
+        return reply.withState(result.after().withSubject(subject.withStory(story).withOtherMatter(earlier)));
     }
 
     /** A new report needs no memory, because its dialog or its ticket says when it was talked about. */
@@ -60,14 +63,11 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
                 .or(() -> subject instanceof Subject.OfTicket about
                         ? Optional.of(about.ticket().number())
                         : Optional.empty());
-        return ticket.map(number -> new StoredSubject(number, null, now, added, ""))
+        return ticket.map(number -> new StoredSubject(number, null, now, added, "", List.of()))
                 .or(() -> Optional.ofNullable(subject)
                         .map(other -> new StoredSubject(
                                 "",
-                                other instanceof Subject.OfFeature about ? about.question() : null,
-                                now,
-                                added,
-                                "")));
+                                other instanceof Subject.OfFeature about ? about.question() : null, now, added, "", List.of())));
     }
 
     private TurnResult shortened(TurnResult result) {

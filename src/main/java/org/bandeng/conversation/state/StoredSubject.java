@@ -1,5 +1,7 @@
 package org.bandeng.conversation.state;
 
+import java.util.Objects;
+import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
 import lombok.With;
@@ -14,15 +16,17 @@ import org.jspecify.annotations.Nullable;
  * @param question null if the subject is no feature's message
  * @param added whether the message only added to the subject
  * @param otherMatter the latest added words that might be another matter; empty if there are none
+ * @param story the messages that have gone on with the ticket's report, in order
  */
 public record StoredSubject(
-        String ticket,
-        @Nullable ChatQuestion question,
-        Instant at,
-        boolean added,
-        @With String otherMatter) {
+        String ticket, @Nullable ChatQuestion question, Instant at, boolean added, @With String otherMatter, @With List<String> story) {
+
+    public StoredSubject {
+        // Missing in states that an earlier release stored.
+        story = List.copyOf(Objects.requireNonNullElse(story, List.of()));
+    }
 
     public Situation.Latest latest(Instant now) {
-        return new Situation.Latest(ticket, question, false, Duration.between(at, now), otherMatter);
+        return new Situation.Latest(ticket, question, false, Duration.between(at, now), otherMatter, story);
     }
 }

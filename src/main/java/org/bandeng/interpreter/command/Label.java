@@ -44,6 +44,12 @@ public record Label(
         return verb == Verb.START && !kind.equals("thanks") && !kind.equals("chat");
     }
 
+    /** Returns whether the words are about something else in life, and so none of the commands. */
+    @JsonIgnore
+    public boolean isAside() {
+        return verb == Verb.UNCLEAR && kind.equals("aside");
+    }
+
     /** Returns whether it is a greeting, thanks or other talk that wants nothing done. */
     @JsonIgnore
     public boolean isSmallTalk() {

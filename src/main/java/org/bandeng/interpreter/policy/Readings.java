@@ -59,7 +59,7 @@ record Readings(List<Interpretation> all) {
 
     private Readings scaledBy(double left) {
         return new Readings(all.stream()
-                .map(each -> new Interpretation(each.commands(), Math.min(1, each.probability() / left), each.labels()))
+                .map(each -> each.withProbability(Math.min(1, each.probability() / left)))
                 .toList());
     }
 

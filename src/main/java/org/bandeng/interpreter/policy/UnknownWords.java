@@ -90,7 +90,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
     /** 我想反映个问题 and a bare address announce a report, and need no more than "go ahead". */
     private boolean isOpening() {
         return said.length() < FEWEST_LETTERS
-                || readings.shareOf(label -> label.verb() == Verb.UNCLEAR) >= Thresholds.SURE
+                || readings.shareOf(label -> label.verb() == Verb.UNCLEAR && !label.isAside()) >= Thresholds.SURE
                 || turn.isSurelySmallTalk();
     }
 

@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.reading;
 
+import lombok.With;
 import java.util.List;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.Label;
@@ -10,8 +11,10 @@ import org.bandeng.interpreter.command.Label;
  * @param commands may be built only when they are read, so a rule checks its cheaper conditions first
  * @param probability from 0 to 1
  * @param labels what a model has chosen; empty if the message is a tap or an exact command, and so no guess
+ * @param chosen whether a language model has chosen it, so that the rules which repair the learned model's guesses leave it alone
  */
-public record Interpretation(List<Command> commands, double probability, List<Label> labels) {
+@With
+public record Interpretation(List<Command> commands, double probability, List<Label> labels, boolean chosen) {
 
     /** The probability of an exact command that fits several tickets, or may answer something else. */
     static final double AMBIGUOUS = 0.5;
@@ -19,6 +22,10 @@ public record Interpretation(List<Command> commands, double probability, List<La
     public Interpretation {
         commands = commands instanceof DeferredCommands ? commands : List.copyOf(commands);
         labels = List.copyOf(labels);
+    }
+
+    public Interpretation(List<Command> commands, double probability, List<Label> labels) {
+        this(commands, probability, labels, false);
     }
 
     public static Interpretation exact(Command command) {

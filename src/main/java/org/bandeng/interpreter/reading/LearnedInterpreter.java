@@ -55,7 +55,7 @@ public record LearnedInterpreter(Labeller labeller) {
                 ? built.stream().mapToDouble(Interpretation::probability).sum()
                 : 1;
         return built.stream()
-                .map(each -> new Interpretation(each.commands(), each.probability() / all, each.labels()))
+                .map(each -> each.withProbability(each.probability() / all))
                 .toList();
     }
 

@@ -9,22 +9,33 @@ steps:
 
   - when: ticket.today
     then:
-      - when: ticket.told
+      - when: ticket.unattended
         then:
-          - say: 登记好了，编号 {ticket.number}（{about}）。这事不能等，已经通知人了，{ticket.office}最晚{ticket.due}接单。
-        otherwise:
-          - say: 登记好了，编号 {ticket.number}（{about}）。这事不能等，{ticket.office}最晚应在{ticket.due}接单。
           - when: office.night_phone != ""
             then:
-              - say: 着急的话，请直接打电话 {office.night_phone}。
+              - say: 着急请打 {office.night_phone}，今天没人能接单了。
             otherwise:
-              - say: 着急的话，请直接去找他们，报这个编号就行。
+              - say: 今天没人能接单了，着急请直接联系{ticket.office}。
+          - say: 登记好了，编号 {ticket.number}（{about}）。{ticket.office}最晚{ticket.due}接单。
+        otherwise:
+          - when: ticket.told
+            then:
+              - say: 登记好了，编号 {ticket.number}（{about}）。已经通知人了，{ticket.office}最晚{ticket.due}接单。
+            otherwise:
+              - say: 登记好了，编号 {ticket.number}（{about}）。{ticket.office}最晚应在{ticket.due}接单。
+              - when: office.night_phone != ""
+                then:
+                  - say: 着急的话，请直接打电话 {office.night_phone}。
+                otherwise:
+                  - say: 着急的话，请直接去找他们。
     otherwise:
       - say: 登记好了，编号 {ticket.number}（{about}）。{ticket.office}最晚{ticket.due}接单。
       - say: 有进展我告诉您。
         as: promise
-      - say: 有照片直接发来就行。
-        as: hint
+      - when: '!ticket.has_picture'
+        then:
+          - say: 有照片直接发来就行。
+            as: hint
 
   # 只是顺口一问，不等回答：居民发来号码就记下，说别的也照常办。
   - when: ticket.needs_phone

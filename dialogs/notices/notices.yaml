@@ -196,7 +196,7 @@ promises: |-
   前一天我提醒您/前一天我给您留言
   到时我提醒您/到时我给您留言
 promise-on-request: 这个公众号不能主动给您发消息。想看留言，请回复“消息”。
-promise-for-two-days: 微信只让我在两天内主动找您。过了两天，请来说一句“查进度”。
+promise-for-two-days: 两天没消息就回复“查进度”。
 # 问了两遍还没听准，就不再问。
 answer-skipped: 这句话我没听准，没有当成您的回答记下。想好了随时告诉我。
 answer-unchanged: |-

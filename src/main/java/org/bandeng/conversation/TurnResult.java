@@ -1,5 +1,6 @@
 package org.bandeng.conversation;
 
+import org.bandeng.conversation.state.StoredSubject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -51,7 +52,9 @@ public record TurnResult(
     /** Returns the result as the resident reads it. A tap on a link would leave a waiting question unanswered. */
     public TurnResult composedBy(ReplyComposer composer) {
         boolean waits = after.dialogState().top() != null || after.confirmation() != null;
-        return withParts(composer.compose(waits ? without(ReplyPart.Kind.LINKS).parts : parts));
+        StoredSubject subject = after.subject();
+boolean inStory = subject != null && !subject.story().isEmpty();
+return withParts((inStory ? composer.withoutTwoDays() : composer).compose(waits ? without(ReplyPart.Kind.LINKS).parts : parts));
     }
 
     public TurnResult without(ReplyPart.Kind kind) {

@@ -36,7 +36,9 @@ public enum PushRights {
                                 || promises.occurIn(part.wording().text()))
                         .map(promises::applyTo);
         String howToAsk = this == NEVER ? "promise-on-request" : "promise-for-two-days";
-        return Stream.concat(kept, Stream.of(texts.part(Kind.ADVICE, howToAsk, Map.of())))
+        // One hint is enough for a receipt.
+boolean receipt = parts.stream().anyMatch(part -> part.is(Kind.PROMISE));
+return Stream.concat(kept.filter(part -> !(receipt && part.is(Kind.HINT))), Stream.of(texts.part(Kind.ADVICE, howToAsk, Map.of())))
                 .toList();
     }
 }

@@ -1,5 +1,8 @@
 package org.bandeng.ticket.chat;
 
+import java.time.DayOfWeek;
+import java.util.Optional;
+import org.bandeng.chinese.ChineseDates;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -29,7 +32,13 @@ record SpokenDeadline(LocalDate day, String time) {
         return near ? byClock(roundedUp(minute, 30)) : new SpokenDeadline(dayOf(minute), partOfDay(minute));
     }
 
-    private static LocalDateTime roundedUp(LocalDateTime time, int minutes) {
+    /** Returns 周六 or 下周一 for a day after 后天; empty if it is sooner, or later than next week. */
+Optional<String> weekday(LocalDate today) {
+    long weeks = ChronoUnit.WEEKS.between(today.with(DayOfWeek.MONDAY), day);
+    return day.isAfter(today.plusDays(2)) && weeks <= 1 ? Optional.of((weeks == 1 ? "下" : "") + ChineseDates.format(day.getDayOfWeek())) : Optional.empty();
+}
+
+private static LocalDateTime roundedUp(LocalDateTime time, int minutes) {
         return time.plusMinutes(Math.floorMod(-time.getMinute(), minutes));
     }
 

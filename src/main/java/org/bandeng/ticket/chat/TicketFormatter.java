@@ -20,6 +20,7 @@ import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Variable;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
+import org.bandeng.ticket.Level;
 import org.bandeng.ticket.OnHold;
 import org.bandeng.ticket.Resolution;
 import org.bandeng.ticket.Ticket;
@@ -171,23 +172,36 @@ public class TicketFormatter {
         Map<String, String> values = new HashMap<>();
         values.put("ticket.number", ticket.number().toString());
         values.put("ticket.office", ticket.office());
-        values.put("ticket.title", ticket.title());
+        values.put("ticket.spoken_office", office(ticket, texts)); values.put("ticket.title", ticket.title());
         values.put("ticket.place", ticket.placeText());
         ticket.parking().fields().forEach(field -> values.put("ticket." + field.getKey(), field.getValue()));
         values.put("ticket.status", ticket.status().code());
         values.put("ticket.due", due(ticket));
         values.put("ticket.done", deadline(doneBy(ticket)));
         values.put("ticket.today", String.valueOf(ticket.isForToday()));
-        values.put("ticket.assignee", "");
+        values.put("ticket.unattended", String.valueOf(isUnattended(ticket, routing))); values.put("ticket.assignee", "");
         values.put("ticket.cost", routing.answer(ticket.category(), Routing.Answers::cost));
         values.put("ticket.be_at_home", routing.answer(ticket.category(), Routing.Answers::beAtHome));
         values.put("ticket.late", String.valueOf(ticket.isOverdue(now)));
         values.put("ticket.fresh", String.valueOf(now.isBefore(ticket.openedAt().plus(FRESH_FOR))));
-        values.put("ticket.line", line(ticket, texts));
-        return values;
+        values.put("ticket.line", line(ticket, texts).replace("（" + ticket.office(), "（" + office(ticket, texts))); return values;
     }
 
-    /** The limit for resolving includes the time for accepting. A hold that stops the clock may last until its end. */
+    /** Residents say 物业, whatever the company is called. An authority above it may have that word in its name, too. */
+private String office(Ticket ticket, NotificationTexts texts) {
+    String property = texts.render("office-property", Map.of());
+    return spoken && ticket.level().compareTo(Level.COMPOUND) <= 0 && ticket.office().contains(property) ? property : ticket.office();
+}
+
+/** Returns whether a matter for today has to wait for a shift on another day. */
+private boolean isUnattended(Ticket ticket, Routing routing) {
+    Instant due = ticket.dueAt();
+    return ticket.isForToday() && ticket.assignee() == null && due != null
+        && due.isAfter(clock.instant().plus(routing.today().accept()))
+        && LocalDate.ofInstant(due, clock.getZone()).isAfter(LocalDate.now(clock));
+}
+
+/** The limit for resolving includes the time for accepting. A hold that stops the clock may last until its end. */
     private @Nullable Instant doneBy(Ticket ticket) {
         OnHold hold = ticket.waiting();
         Instant end = ticket.dueAt();
@@ -224,7 +238,7 @@ public class TicketFormatter {
         }
         SpokenDeadline said =
                 SpokenDeadline.of(LocalDateTime.ofInstant(due, clock.getZone()), LocalDateTime.now(clock));
-        return relativeDay(said.day()) + said.time();
+        return said.weekday(LocalDate.now(clock)).orElseGet(() -> relativeDay(said.day())) + said.time();
     }
 
     /** Formats a time for template messages: 2019年10月1日 15:01. */

@@ -48,7 +48,12 @@ public final class MessageText {
         return WORD_CHARACTER.occursIn(LINK_OR_EMAIL.matcher(normalized).replaceAll(""));
     }
 
-    private static String withoutQuote(String text) {
+    /** Returns the message that a reply quotes; empty if there is none. */
+public static String quoteIn(String written) {
+    return written.substring(0, written.length() - withoutQuote(written).length());
+}
+
+private static String withoutQuote(String text) {
         Matcher quote = QUOTE.matcher(text);
         return quote.lookingAt() ? text.substring(quote.end()) : text;
     }

@@ -44,7 +44,7 @@ public record TextPlanner(
     public Mono<Plan> plan(MessageContext context, String text, String tap, boolean mayAskOutside) {
         return situations
                 .apply(context)
-                .map(context.reader()::mask)
+                .map(loaded -> context.reader().mask(loaded.answering(text)))
                 .flatMap(loaded -> {
                     // A tap never answers a confirmation.
                     Situation situation = tap.isEmpty() ? loaded : without(OpenQuestion.Source.CONFIRMATION, loaded);

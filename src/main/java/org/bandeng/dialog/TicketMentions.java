@@ -13,7 +13,7 @@ import org.bandeng.dialog.ReplyPart.Kind;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a reply name each ticket and office once, and gives new tickets one receipt. */
-final class TicketMentions {
+public final class TicketMentions {
 
     private static final String OFFICE = "ticket.office";
     private static final String LINE = "ticket.line";
@@ -138,12 +138,11 @@ final class TicketMentions {
     }
 
     private boolean isOnlyTicket(String number) {
-        return SHOWN_NUMBER
-                .matcher(said.toString())
-                .results()
-                .map(shown -> shown.group(1))
-                .distinct()
-                .toList()
-                .equals(List.of(number));
-    }
+ return numbersIn(said.toString()).equals(List.of(number));
+}
+
+/** Returns the numbers of the tickets that a message of ours names. */
+public static List<String> numbersIn(String text) {
+ return SHOWN_NUMBER.matcher(text).results().map(shown -> shown.group(1)).distinct().toList();
+}
 }

@@ -1,5 +1,6 @@
 package org.bandeng.interpreter;
 
+import org.bandeng.chinese.MessageText;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.TicketMentions;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.Triage;
 import org.bandeng.notification.ChatQuestion;
@@ -95,7 +97,19 @@ public record Situation(
                 latest);
     }
 
-    /** Returns it as if the sender had reported nothing, unless their emergency is open. */
+    /** Returns it as if a quoted message had just been sent, and its tickets were the only ones. A number in the reply itself comes first. */
+public Situation answering(String written) {
+    String quote = MessageText.quoteIn(written);
+    Predicate<KnownTicket> quoted = ticket -> TicketMentions.numbersIn(quote).contains(ticket.number());
+    if (quote.isEmpty() || openAlarm().isPresent() || reported().stream().noneMatch(quoted) || reported().stream().anyMatch(ticket -> written.indexOf(ticket.number(), quote.length()) >= 0)) {
+        return this;
+    }
+    List<KnownTicket> meant = reported().stream().filter(quoted).map(ticket -> ticket.withTold(Duration.ZERO).withLastWord(KnownTicket.LastWord.OURS)).toList();
+    List<OpenQuestion> open = questions.stream().filter(question -> !(question instanceof OpenQuestion.OfConfirmation asked) || TicketMentions.numbersIn(quote).containsAll(asked.waiting().tickets())).toList();
+    return new Situation(scripts, texts, sender, dialog, open, meant, null, "", null);
+}
+
+/** Returns it as if the sender had reported nothing, unless their emergency is open. */
     public Situation withoutReports() {
         return emergency != null
                 ? this

@@ -10,11 +10,11 @@ follow-up-unknown: 这一点我不清楚。
 side-answer: "{text}（依据：{note}）"
 question-when: 几点能到我还说不准，要等有人接了单。
 question-registered: 登记好的事都有编号，回复“进度”随时能查。
-question-with-report: 您问的我答不上来，一起写在单上，请办事的人答复您。
+question-with-report: 您问的一起写在单上，请办事的人答复您。
 question-with-report:cost: 费用我说不准，您问的一起写在单上，请办事的人答复您。
 question-with-report:privacy: 别的居民看不到是谁反映的，只有工作人员看得到。
 question-with-report:notify: 登记以后，回复“进度”随时能查到办得怎么样了。
-question-on-ticket: 您问的我答不上来，已经记到编号 {ticket.number} 上，请工作人员答复您。
+question-on-ticket: 已经记到编号 {ticket.number} 上，请工作人员答复您。
 
 # 程序自己答得上的。{name}：社区或者物业；{text}：地址或者上班时间；{time}：下一次上班，或者问到的那一天。
 answer-bot: 我是自动助手，不是真人。登记的事由工作人员来办，想找人就回复“人工”。
@@ -44,6 +44,8 @@ ask-again: 还得再问您一下：
 passed-on: 这句话我没看明白，已经记下，转给工作人员了，他们看到后会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。
 # 同一条回复里还要问有没有危险时，电话在那句里说。
 passed-on-brief: 您的话已经转给工作人员。
+# 拿不准居民要办什么，话记到单上以后加上这句。
+passed-on-too: 也转给工作人员了。
 passed-on-english: "I can only read Chinese, so I have passed your message to our staff. They will reply here. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police)."
 # 不是中文的话报了危险，在急救话术后面加上这句。
 alarm-english: "Get to safety and call now: 119 (fire), 120 (ambulance) or 110 (police). Our staff can read what you write here. Please tell them your building, unit and flat."

@@ -2,9 +2,11 @@
 tickets-merged: 好的，是一件事。编号 {number} 已经并到编号 {ticket.number}（{ticket.title}），由{ticket.office}接着办。
 # 居民说要自己去堵车、砸东西。
 no-retaliation: 您消消气，先别这么做，起了冲突反倒要您担责任。
-# 居民接着说，话记在刚才那件事上。第二句起只回 noted-again；可能是别的事，再加一句 other-matter-offer。
+# 居民接着说，话记在刚才那件事上。第二句起只回 noted-again；可能是别的事，再加一句 other-matter-offer，一件事只说一次。
 noted-again: 这句也记上了。
 other-matter-offer: 如果是别的问题，就说“{text}”。
+# 居民后来的话说清了是哪类事。
+category-replaced: 改按“{title}”办。
 # 以 -words 结尾的不是说给居民的话。居民的话里带着其中一个就算，用 / 隔开。
 # 整句只有这几个字，就把刚才记下的话单独登记。第一个写在 other-matter-offer 里。
 other-matter-words: 另一件事/是另一件事/这是另一件事/另外一件事/是别的事/我说的是另一件事/单独登记

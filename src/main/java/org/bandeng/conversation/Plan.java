@@ -1,5 +1,6 @@
 package org.bandeng.conversation;
 
+import org.bandeng.interpreter.KnownTicket;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param rules for each decision, the rules that have changed it
  * @param answers what the office's documents say, by question
  * @param mayBeOtherMatter whether the words might be a matter of their own, should they stay with their subject
+ * @param suggestsOtherMatter whether that is likely enough to tell the sender
+ * @param stories for each decision, the number of the ticket whose text gets the whole message, or an empty string
  */
 public record Plan(
         Situation situation,
@@ -33,7 +36,7 @@ public record Plan(
         List<List<Rule>> rules,
         @With Map<String, FoundAnswer> answers,
         @Nullable Subject subject,
-        boolean mayBeOtherMatter) {
+        boolean mayBeOtherMatter, boolean suggestsOtherMatter, List<String> stories) {
 
     private static final int NOTED_READINGS = 3;
 
@@ -50,8 +53,7 @@ public record Plan(
                 decisions,
                 Collections.nCopies(decisions.size(), List.of()),
                 Map.of(),
-                null,
-                false);
+                null, false, false, Collections.nCopies(decisions.size(), ""));
     }
 
     /** Lets the policy decide, and puts the masked names back. */
@@ -70,11 +72,15 @@ public record Plan(
                 results.stream().map(CommandPolicy.Result::rules).toList(),
                 Map.of(),
                 Subject.of(message, situation).orElse(null),
-                decisions.stream().filter(CommandPolicy::keepsWords).anyMatch(policy::mayBeOtherMatter));
+                decisions.stream().filter(CommandPolicy::keepsWords).anyMatch(policy::mayBeOtherMatter), policy.suggestsOtherMatter(), decisions.stream().map(decision -> policy.storyOf(decision).map(KnownTicket::number).orElse("")).toList());
     }
 
-    /** Returns whether the reply to a decision offers to register the words as another matter. */
-    public boolean offersOtherMatter(Decision decision) {
+    public String storyOf(Decision decision) {
+    return stories.get(decisions.indexOf(decision));
+}
+
+/** Returns whether 另一件事, or a click of staff, can register the words of a decision apart. */
+public boolean marksOtherMatter(Decision decision) {
         return mayBeOtherMatter && CommandPolicy.keepsWords(decision);
     }
 

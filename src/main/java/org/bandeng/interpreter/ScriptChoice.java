@@ -1,5 +1,6 @@
 package org.bandeng.interpreter;
 
+import org.bandeng.chinese.Clauses;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import org.bandeng.nlu.Understanding;
 public record ScriptChoice(Scripts scripts, Understanding understanding) {
 
     /** A less probable category is no better than the catch-all script. */
-    private static final double POSSIBLE = 0.2;
+    static final double POSSIBLE = 0.2;
 
     /** People mention some subjects beside their real one, so those need a higher probability. */
     private static final double PROBABLE = 0.5;
@@ -27,11 +28,12 @@ public record ScriptChoice(Scripts scripts, Understanding understanding) {
     private static final int SHORTEST_CHAT = 3;
 
     /** Returns the script of a report; empty if only the catch-all script fits. */
-    public Optional<Script> specific(String words) {
+    public Optional<Script> specific(String words) { List<String> sentences = Clauses.sentences(words);
         return taught(words)
                 .or(() -> written(words).filter(Script::opensTicket))
-                .or(() -> byKeyword(words))
-                .or(() -> byModel(words));
+                .or(() -> sentences.size() > 1
+ ? new CategoryVote(this).among(sentences).filter(script -> !script.equals(catchAll().orElse(null)))
+ : byKeyword(words).or(() -> byModel(words)));
     }
 
     /** Returns the script that staff have chosen for such words by correcting a ticket. It beats every keyword and guess. */

@@ -6,20 +6,19 @@ public final class Thresholds {
     /** From this probability on, an alarm is raised whatever else the message seems to mean. */
     public static final double CLEAR_ALARM = 0.65;
 
-    /** What a command needs that only leads to a question. */
-    public static final double TO_ASK = 0.4;
+    /** What a guessed command needs. Below it, the words go to their subject, or else to a person. */
+    public static final double TO_ACT = 0.7;
 
-    /** What a command needs that changes something. Below it, a second interpreter is asked, if there is one. */
-    public static final double TO_CHANGE = 0.6;
+    /** What it needs inside a story, where the model finds a command in every second sentence. */
+    public static final double IN_STORY = 0.9;
+
+    /** From this probability on, a reading counts as evidence for a rule. */
+    public static final double LIKELY = 0.6;
 
     /** What a language model's answer counts: enough to act on, but not enough to close a ticket or to skip a question. */
     public static final double SECOND_OPINION = 0.65;
 
-    /** What the end of a danger needs. */
-    public static final double TO_CLOSE = 0.7;
-
-    /** What it takes to make several tickets of one message. */
-    public static final double TO_SPLIT = 0.7;
+    
 
     /** What it takes to ask whether an emergency is none, to record a good rating that names no score, or to use words that a feature is waiting for as a command. */
     public static final double SURE = 0.85;

@@ -151,6 +151,10 @@ final class SimulatedTickets {
             values.putAll(succeeded(action));
         }
         values.putAll(overrides);
+String property = release.notices().render("office-property", Map.of());
+if (!(action instanceof DialogAction.Work) && values.getOrDefault("ticket.office", "").contains(property)) {
+    values.putIfAbsent("ticket.spoken_office", property);
+}
         boolean lists = action instanceof DialogAction.FindTickets
                 || (action instanceof DialogAction.Work work && work.command().equals("list"));
         return new Input.Outcome(values, lists ? offered : List.of());
@@ -172,7 +176,7 @@ final class SimulatedTickets {
         }
         if (action instanceof DialogAction.Prioritize
                 || action instanceof DialogAction.RaiseAlarm
-                || action instanceof DialogAction.NoteParking
+                || action instanceof DialogAction.ReplaceCategory || action instanceof DialogAction.NoteParking
                 || action instanceof DialogAction.Recategorize) {
             return Map.of("changed", "true");
         }

@@ -62,7 +62,7 @@ public record Ticket(
         Instant openedAt,
         Instant updatedAt) {
 
-    private static final int MAX_SUMMARY_LENGTH = 400;
+    private static final int MAX_SUMMARY_LENGTH = 10_000;
 
     /** After this time the problem may have changed, so the resident reports it anew. Staff have no limit. */
     public static final Duration RESTORE_WINDOW = Duration.ofHours(24);
@@ -139,9 +139,14 @@ public record Ticket(
                 .withVersion(1);
     }
 
-    /** Appends text to the summary. If the summary would become too long, the text appears only in the history. */
-    Ticket appendToSummary(String more) {
-        String all = more.isBlank() ? summary : summary + "；" + more.strip();
+    /** Returns whether the summary ends with these words, as a piece of their own or as a correction. */
+public boolean endsWith(String words) {
+    return summary.endsWith("；" + words.strip()) || summary.endsWith("：" + words.strip());
+}
+
+/** Appends text to the summary, but not twice in a row. If the summary would become too long, the text appears only in the history. */
+Ticket appendToSummary(String more) {
+String all = more.isBlank() || endsWith(more) ? summary : summary + "；" + more.strip();
         return all.length() > MAX_SUMMARY_LENGTH ? this : withSummary(all);
     }
 

@@ -1,5 +1,6 @@
 package org.bandeng.conversation.correction;
 
+import org.bandeng.interpreter.command.CorrectionCommand;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +47,7 @@ public record StoredInterpretation(
                                         decision.flatMap(StoredInterpretation::ifUnderstood),
                                         plan.situation().scripts())
                                         .stream(),
-                                Stream.of(CommandSummary.OTHER_MATTER).filter(any -> plan.offersOtherMatter(decision)))
+                                Stream.of(CommandSummary.OTHER_MATTER).filter(any -> plan.marksOtherMatter(decision)))
                         .toList(),
                 isExact(plan, decision),
                 TurnSituations.outline(plan.situation()),
@@ -57,7 +58,7 @@ public record StoredInterpretation(
 
     /** An apology or a word of advice beside a command is the bot's own, and would show as something that was not understood. */
     private static Stream<Command> ifUnderstood(Command command) {
-        return command instanceof GeneralCommand.Inform ? Stream.empty() : Stream.of(command);
+        return command.is(GeneralCommand.Inform.class, CorrectionCommand.ReplaceCategory.class) ? Stream.empty() : Stream.of(command);
     }
 
     /** An exact command that has declined leaves the message to the model. */

@@ -1,5 +1,6 @@
 package org.bandeng.conversation.handler;
 
+import org.bandeng.dialog.DialogAction;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +33,11 @@ import reactor.core.publisher.Mono;
 @Component
 public class CommandExecutor {
 
-    private final List<CommandHandler<?>> handlers;
-    private final DialogRunner dialogs;
+    /** Thanks, or a question that the bot has answered, are no part of a story unless they say more than this. */
+private static final int LONGEST_BARE_COMMAND = 16;
+
+private final List<CommandHandler<?>> handlers;
+    private final DialogRunner dialogs; private final DialogActionExecutor actions;
     private final ConfirmationQuestions confirmations;
     private final QuestionLimit limit;
     private final Clock clock;
@@ -43,7 +47,7 @@ public class CommandExecutor {
         this.clock = clock;
         this.handlers =
                 groups.stream().flatMap(group -> group.handlers().stream()).toList();
-        this.dialogs = dialogs;
+        this.dialogs = dialogs; this.actions = actions;
         this.confirmations = new ConfirmationQuestions(actions, dialogs);
         this.limit = new QuestionLimit(dialogs);
     }
@@ -61,7 +65,7 @@ public class CommandExecutor {
         EmergencyReplies cards = new EmergencyReplies(plan.situation(), plan.text(), context);
         SubjectReplies subjects = new SubjectReplies(plan, before.subject(), clock.instant());
         return Flux.fromIterable(plan.decisions())
-                .concatMap(decision -> execute(decision, plan.situation(), context)
+                .concatMap(decision -> inStory(decision, plan, context)
                         .flatMap(result -> withinLimit(result, decision, plan.situation(), context))
                         .map(result -> withAdvice(result, decision, plan, context))
                         .map(result -> subjects.applyTo(result, decision))
@@ -74,7 +78,15 @@ public class CommandExecutor {
                         .map(cards::applyTo)));
     }
 
-    private Mono<TurnResult> withinLimit(
+    /** Commands act beside a story, and take no words out of it. */
+private Mono<TurnResult> inStory(Decision decision, Plan plan, MessageContext given) {
+    String story = plan.storyOf(decision);
+    MessageContext context = given.withUnderstood(given.understood().withStory(story));
+    return execute(decision, plan.situation(), context)
+        .delayUntil(result -> story.isEmpty() || plan.text().length() <= LONGEST_BARE_COMMAND ? Mono.empty() : actions.execute(new DialogAction.KeepWords(story), context));
+}
+
+private Mono<TurnResult> withinLimit(
             TurnResult result, Decision decision, Situation situation, MessageContext context) {
         String text = context.understood().text();
         // A bare yes or no says nothing once its question is gone.

@@ -30,7 +30,7 @@ public class CorrectionHandlers implements CommandHandlers {
     public List<CommandHandler<?>> handlers() {
         return List.of(
                 CommandHandler.of(CorrectionCommand.NoteParking.class, this::noteParking),
-                CommandHandler.of(CorrectionCommand.AskRepair.class, this::ask),
+                CommandHandler.of(CorrectionCommand.ReplaceCategory.class, this::replaceCategory), CommandHandler.of(CorrectionCommand.AskRepair.class, this::ask),
                 CommandHandler.of(CorrectionCommand.UnknownPlace.class, this::passOn));
     }
 
@@ -55,7 +55,13 @@ public class CorrectionHandlers implements CommandHandlers {
                                 Map.of("list", list, "ticket.number", number))));
     }
 
-    private Mono<TurnResult> ask(CorrectionCommand.AskRepair command, MessageContext context) {
+    private Mono<TurnResult> replaceCategory(CorrectionCommand.ReplaceCategory command, MessageContext context) {
+    return actions.execute(new DialogAction.ReplaceCategory(command.ticket().number(), command.script(), command.title()), context)
+        .filter(outcome -> Boolean.parseBoolean(outcome.values().get("changed")))
+        .flatMap(outcome -> dialogs.say(context, context.release().notices().part(ReplyPart.Kind.RECEIPT, "category-replaced", Map.of("title", command.title()))));
+}
+
+private Mono<TurnResult> ask(CorrectionCommand.AskRepair command, MessageContext context) {
         NotificationTexts texts = context.release().notices();
         List<KnownTicket> tickets = command.tickets();
         String list = IntStream.range(0, tickets.size())

@@ -14,19 +14,23 @@ import org.bandeng.dialog.ReplyPart;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.Repair;
+import org.bandeng.interpreter.llm.ModelGuard;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the subject of a message, shortens a repeated receipt and offers 另一件事. It works on the finished turn, so it holds for any
+ * Remembers the subject of a message, shortens a repeated receipt and offers 另一件事 once. It works on the finished turn, so it holds for any
  * script and feature.
  *
  * @param before the subject of the message before
  */
 public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant now) {
 
-    public TurnResult applyTo(TurnResult result, Decision decision) {
+    /** The state stays small, and later pieces hardly change what a story is about. */
+private static final int MAX_PIECES = 8;
+
+public TurnResult applyTo(TurnResult result, Decision decision) {
         StoredSubject subject = subjectOf(decision).orElse(null);
         if (subject == null) {
             return result.withState(result.after().withSubject(null));
@@ -34,20 +38,22 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
         Optional<StoredSubject> continued = Optional.ofNullable(before)
                 .filter(last ->
                         last.ticket().equals(subject.ticket()) && Objects.equals(last.question(), subject.question()));
-List<String> story = Stream.concat(continued.stream().flatMap(last -> last.story().stream()), Stream.of(plan.text())).limit(12).toList();
-        boolean repeated = subject.added()
+
+        boolean repeated = subject.added() && !decision.has(FollowUpCommand.Complain.class)
                 && plan.subject() instanceof Subject.OfTicket about
                 && !about.ours()
                 && about.ticket().isOpen()
                 && continued.filter(StoredSubject::added).isPresent();
         TurnResult reply = repeated ? shortened(result) : result;
-        if (plan.offersOtherMatter(decision) && !result.reply().isEmpty()) {
-            return offering(reply, decision)
-                    .withState(result.after().withSubject(subject.withStory(story).withOtherMatter(plan.text())));
-        }
-        String earlier = continued.map(StoredSubject::otherMatter).orElse("");
-        return reply.withState(result.after().withSubject(subject.withStory(story).withOtherMatter(earlier)));
-    }
+        Optional<StoredSubject> sameStory = continued.filter(last -> plan.subject() != null && !plan.subject().ours());
+boolean marked = plan.marksOtherMatter(decision) && !result.reply().isEmpty();
+boolean offered = sameStory.filter(StoredSubject::offered).isPresent();
+boolean offers = marked && plan.suggestsOtherMatter() && !offered;
+StoredSubject next = subject.withOffered(offered || offers)
+    .withOtherMatter(marked ? plan.text() : continued.map(StoredSubject::otherMatter).orElse(""))
+    .withStory(Stream.concat(sameStory.stream().flatMap(last -> last.story().stream()), Stream.of(plan.text()).filter(any -> !ModelGuard.isPrivate(plan.situation()) && !plan.storyOf(decision).isEmpty() && CommandPolicy.keepsWords(decision))).limit(MAX_PIECES).toList());
+return (offers ? offering(reply, decision) : reply).withState(result.after().withSubject(next));
+}
 
     /** A new report needs no memory, because its dialog or its ticket says when it was talked about. */
     private Optional<StoredSubject> subjectOf(Decision decision) {
@@ -63,11 +69,11 @@ List<String> story = Stream.concat(continued.stream().flatMap(last -> last.story
                 .or(() -> subject instanceof Subject.OfTicket about
                         ? Optional.of(about.ticket().number())
                         : Optional.empty());
-        return ticket.map(number -> new StoredSubject(number, null, now, added, "", List.of()))
+        return ticket.map(number -> new StoredSubject(number, null, now, added, "", List.of(), false))
                 .or(() -> Optional.ofNullable(subject)
                         .map(other -> new StoredSubject(
                                 "",
-                                other instanceof Subject.OfFeature about ? about.question() : null, now, added, "", List.of())));
+                                other instanceof Subject.OfFeature about ? about.question() : null, now, added, "", List.of(), false)));
     }
 
     private TurnResult shortened(TurnResult result) {

@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param added whether the message only added to the subject
  * @param otherMatter the latest added words that might be another matter; empty if there are none
  * @param story the messages that have gone on with the ticket's report, in order
+ * @param offered whether a reply has offered 另一件事 for this subject
  */
 public record StoredSubject(
-        String ticket, @Nullable ChatQuestion question, Instant at, boolean added, @With String otherMatter, @With List<String> story) {
+        String ticket, @Nullable ChatQuestion question, Instant at, boolean added, @With String otherMatter, @With List<String> story, @With Boolean offered) {
 
     public StoredSubject {
-        // Missing in states that an earlier release stored.
-        story = List.copyOf(Objects.requireNonNullElse(story, List.of()));
+        // Both are missing in states that an earlier release stored.
+        story = List.copyOf(Objects.requireNonNullElse(story, List.of())); offered = Boolean.TRUE.equals(offered);
     }
 
     public Situation.Latest latest(Instant now) {

@@ -109,7 +109,16 @@ public record Clause(
                 "parts", () -> Clauses.itemized(text).stream().map(this::read).toList());
     }
 
-    public Clause first() {
+    public List<Clause> sentences() {
+    return once("sentences", () -> Clauses.sentences(text).stream().map(this::read).toList());
+}
+
+/** Returns the first sentence of a long text with several, if that is a report by itself. */
+public Optional<Clause> opening() {
+    return Optional.of(sentences().get(0)).filter(first -> !isChat() && sentences().size() > 1 && first.mayBeReport());
+}
+
+public Clause first() {
         return parts().get(0);
     }
 
@@ -184,10 +193,10 @@ public record Clause(
         return cues.beginsAt(cue, 0);
     }
 
-    /** Returns whether it has a word such as 另外. */
-    public boolean announcesMatter() {
-        return has(Cue.CONNECTIVE);
-    }
+    /** Returns whether it has a word such as 另外. Inside a long sentence, 还有 only goes on with the same matter. */
+public boolean announcesMatter() {
+    return isChat() ? has(Cue.CONNECTIVE) : sentences().stream().anyMatch(each -> each.beginsWith(Cue.CONNECTIVE));
+}
 
     /** Returns whether a word such as 另外, or the next item of a list, begins at a position. */
     public boolean announcesMatterAt(int at) {
@@ -293,16 +302,16 @@ public record Clause(
     }
 
     public boolean isReport() {
-        return probability(Label::isReport) >= Thresholds.TO_CHANGE;
+        return probability(Label::isReport) >= Thresholds.LIKELY;
     }
 
     public boolean isSureReport() {
-        return probability(Label::isReport) >= Thresholds.TO_SPLIT;
+        return probability(Label::isReport) >= Thresholds.TO_ACT;
     }
 
     /** Returns whether it is only anger or a threat. */
     public boolean isAnger() {
-        return probability(label -> label.verb() == Verb.COMPLAIN) >= Thresholds.TO_CHANGE;
+        return probability(label -> label.verb() == Verb.COMPLAIN) >= Thresholds.LIKELY;
     }
 
     public boolean mayBeAnger() {
@@ -339,7 +348,12 @@ public record Clause(
         return categories(POSSIBLE_CATEGORY);
     }
 
-    public Optional<Script> sureCategory() {
+    /** Returns whether nothing in it points to a category. */
+public boolean isUnlike(String script) {
+    return possibleCategories().noneMatch(possible -> possible.name().equals(script));
+}
+
+public Optional<Script> sureCategory() {
         return categories(Analysis.CONFIDENCE_THRESHOLD).findFirst();
     }
 

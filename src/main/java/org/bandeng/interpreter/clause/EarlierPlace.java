@@ -56,16 +56,19 @@ public record EarlierPlace(MessageReader reader, Place place, String detail, boo
                         ? shared.one().name().startsWith(known.one().name())
                         : words.hint() == PlaceHint.NONE && words.beginsWith(Cue.CONNECTIVE))
                 .map(request::at)
-                .orElseGet(() -> known.isOne() ? request : next(words, request));
+                .orElseGet(() -> known.isOne() ? request : next(words, request, true));
     }
 
-    /** Gives the next report this place, if its words name a part of it or go on with 也. */
-    public Input.Words next(Clause words, Input.Words request) {
+    /**
+ * Gives the next report this place, if its words name a part of it or go on with 也.
+ *
+ * @param atOnce whether it follows the earlier report at once. It then needs no such words, and its receipt offers 改地点
+ */
+public Input.Words next(Clause words, Input.Words request, boolean atOnce) {
         PlaceHint hint = words.hint();
         boolean announced = words.beginsWith(Cue.CONNECTIVE);
         boolean also = (announced ? words : words.first()).has(Cue.TOO);
-        boolean fits =
-                hasPartIn(words) || (also && (hint == PlaceHint.NONE || (hint == PlaceHint.GROUNDS && !isIndoors())));
+        boolean fits = atOnce || hasPartIn(words) || (also && (hint == PlaceHint.NONE || (hint == PlaceHint.GROUNDS && !isIndoors())));
         boolean atHome = reader.home() != null
                 && !words.place().named()
                 && (words.has(Cue.MY_HOME) || !(also || hint == PlaceHint.BESIDE || announced));

@@ -39,9 +39,17 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
                 || (isOwnReport(earlier) && !isBackground());
     }
 
-    private boolean isOwnReport(Earlier earlier) {
-        return (isSure() && words.isChat() && words.has(Cue.ALSO))
-                || (earlier.ours && probability >= Thresholds.TO_CHANGE && isOtherKind(earlier) && isPlain())
+    /** Nothing less cuts a long text into several tickets. */
+public boolean hasCueOrPlace(Earlier earlier) {
+    return words.announcesMatter() || isElsewhere(earlier) || (isFurther() && isOtherKind(earlier) && !isBackground());
+}
+
+private boolean isFurther() {
+    return isSure() && words.isChat() && words.has(Cue.ALSO);
+}
+
+private boolean isOwnReport(Earlier earlier) { return isFurther()
+                || (earlier.ours && probability >= Thresholds.LIKELY && isOtherKind(earlier) && isPlain())
                 || (isSureForItsLength(earlier)
                         && isOtherThing(earlier)
                         && !explains(earlier)
@@ -78,7 +86,7 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
                                 && (isSure() || KnownPlace.isIndoors(reader.placeWithId(place.value()))));
     }
 
-    /** A language model's reading is never sure, so the words themselves can make it so. */
+    /** A few words that name a thing and its fault are a report, whatever the model doubts. */
     private boolean isSure() {
         return probability >= Thresholds.SURE
                 || (words.isShort()
@@ -90,7 +98,7 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
 
     /** Longer words of the same kind tell the matter again. */
     private boolean isSureForItsLength(Earlier earlier) {
-        return words.isShort() ? isSure() : words.isChat() && probability >= CERTAIN && isOtherKind(earlier);
+        return words.isShort() ? isSure() : words.isChat() && probability >= Thresholds.IN_STORY && words.isUnlike(earlier.script);
     }
 
     /** 拐角那儿最多，快来扫一下 names no thing and no fault, and does not begin with a problem. */

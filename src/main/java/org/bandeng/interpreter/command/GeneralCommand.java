@@ -55,7 +55,7 @@ public sealed interface GeneralCommand extends Command {
     /**
      * Asks about an outage or reports one. The office's notices answer.
      *
-     * @param utility null for a {@link Kind#LIST}
+     * @param utility null for a list
      * @param place its value is empty if it is not known
      */
     record Outage(Kind kind, @Nullable Utility utility, Candidate place) implements GeneralCommand {
@@ -73,8 +73,9 @@ public sealed interface GeneralCommand extends Command {
             /** The notice comes before the usual reply. */
             MENTION,
             /** The notice, or the words that there is none, come before the usual reply. */
-            MENTION_OR_DENY,
-            LIST
+            MENTION_OR_DENY, LIST,
+/** A question that names no supply. It is about outages only if one concerns the sender. */
+LIST_IF_ANNOUNCED
         }
     }
 
@@ -107,7 +108,11 @@ public sealed interface GeneralCommand extends Command {
      *
      * @param notice the reply that says so
      */
-    record PassOn(String notice) implements GeneralCommand {}
+    record PassOn(String notice) implements GeneralCommand {
+
+/** The notice for words that their subject has got already. */
+public static final String BESIDE_NOTE = "passed-on-too";
+}
 
     /** Holds nothing that the bot can read, such as a link or a placeholder of WeChat. */
     record Unreadable() implements GeneralCommand {}

@@ -69,7 +69,7 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
                         GeneralCommand.Work.class,
                         GeneralCommand.Complain.class,
                         EmergencyCommand.NoDanger.class)
-                >= Thresholds.TO_CHANGE;
+                >= Thresholds.LIKELY;
         boolean rescues = ofRescuer() >= Thresholds.SURE && !message.place().named();
         // 停电了, then 快来人吧, is impatience more often than not.
         boolean urges = situation.isTakingReport() && situation.vagueOpening().isEmpty() && isCry();
@@ -96,11 +96,11 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
         // A language model can cause this question, but no alarm.
         boolean suspected = sign.isPresent()
                 || !message.alarm().isEmpty()
-                || readings.probabilityOf(Verb.RAISE_ALARM) >= Thresholds.TO_ASK;
+                || readings.probabilityOf(Verb.RAISE_ALARM) > 0;
         if (!suspected
                 || situation.isInDanger()
                 || ordinary.has(GeneralCommand.Deny.class, EmergencyCommand.class)
-                || ofRescuer() >= Thresholds.TO_CHANGE) {
+                || ofRescuer() >= Thresholds.LIKELY) {
             return ordinary;
         }
         String call = message.after(Triage.NONE).isSelfHarm()
@@ -114,6 +114,6 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
     private boolean isEnquiryAfterHearsay() {
         return turn.said().isHearsay()
                 && !message.after(Triage.NONE).isPersonal()
-                && readings.probabilityOf(Verb.ASK) >= Thresholds.TO_CHANGE;
+                && readings.probabilityOf(Verb.ASK) >= Thresholds.LIKELY;
     }
 }

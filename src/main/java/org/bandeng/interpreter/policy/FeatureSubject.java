@@ -98,7 +98,7 @@ record FeatureSubject(Turn turn, Clause said, Subject.OfFeature subject) {
         double probability = turn.readings().ofReport();
         Clause words = said.read(request);
         boolean asksOnly = words.isQuestion() && !words.statesFault();
-        return (isAnnouncement() && !asksOnly && probability >= Thresholds.TO_CHANGE)
+        return (isAnnouncement() && !asksOnly && probability >= Thresholds.LIKELY)
                 || (!(asksOnly && probability < Thresholds.SURE)
                         && new NewMatter(words, request, probability)
                                 .isPlainReportBeside(subject.question().category()));

@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.policy;
 
+import org.bandeng.interpreter.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.GeneralCommand.Outage;
 import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.reading.OutageOffer;
 
 /**
  * Lets the notices of outages answer a question or a report. They answer alone only if the message says nothing but that something is
@@ -62,7 +64,7 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
     }
 
     private List<Decision> before(Command command) {
-        boolean asks = probabilityOf(Verb.ASK) >= Thresholds.TO_CHANGE;
+        boolean asks = probabilityOf(Verb.ASK) >= Thresholds.LIKELY;
         boolean question = asks || isQuestion(command);
         if (!question && !turn.startsReport(command)) {
             return List.of();
@@ -93,7 +95,7 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
         Optional<Mention> learned = Optional.of(said.text())
                 .filter(any -> reports + probabilityOf(Verb.ASK) >= Thresholds.MAYBE_OUTAGE)
                 .flatMap(utilities::subjectOf)
-                .map(utility -> new Mention(utility, true, asks || reports >= Thresholds.TO_CHANGE));
+                .map(utility -> new Mention(utility, true, asks || reports >= Thresholds.LIKELY));
         Optional<Mention> listed = utilities.read(said, place);
         return learned.filter(Mention::bare)
                 .or(() -> listed.filter(Mention::off))
@@ -119,11 +121,13 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
         return decisions;
     }
 
-    /** 还要停多久 and 9号楼不受影响吧 name no single utility. A number to call back must reach a person. */
-    private List<Decision> listing(PlaceMatch place) {
-        return said.hasPersonalData() || said.has(QuestionForms.ONLY_ASKED) || (place.named() && !place.isOne())
+    /** 还要停多久 names no supply, so it needs a notice and no other subject. A number to call back must reach a person. */
+private List<Decision> listing(PlaceMatch place) {
+boolean named = utilities.namesAny(said);
+boolean otherSubject = turn.subject() instanceof Subject.OfFeature about ? !OutageOffer.is(about.question()) : turn.subject() != null;
+return (!named && otherSubject) || said.hasPersonalData() || said.has(QuestionForms.ONLY_ASKED) || (place.named() && !place.isOne())
                 ? List.of()
-                : List.of(Decision.of(new Outage(Outage.Kind.LIST, null, place.isOne() ? place.one() : UNKNOWN_PLACE)));
+                : List.of(Decision.of(new Outage(named ? Outage.Kind.LIST : Outage.Kind.LIST_IF_ANNOUNCED, null, place.isOne() ? place.one() : UNKNOWN_PLACE)));
     }
 
     private boolean isQuestion(Command command) {

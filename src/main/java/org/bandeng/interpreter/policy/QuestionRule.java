@@ -47,8 +47,7 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
 
     static Decision apply(Turn turn) {
         Decision decision = turn.decision();
-        List<AskedQuestion> questions = mayHoldMore(turn) && mayApply(decision, turn.situation())
-                ? new QuestionReader(turn.situation(), turn.said()).read()
+        List<AskedQuestion> questions = mayHoldMore(turn) && mayApply(decision, turn.situation()) && !turn.isAside() ? questionsIn(turn)
                 : List.of();
         QuestionRule rule = new QuestionRule(turn, turn.situation(), turn.said(), questions);
         // Once the ticket is known, its script answers or passes the words on.
@@ -57,7 +56,13 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
                 : decision.withCommands(rule.commands());
     }
 
-    /** Of exact words, only the answer that gives a place can say something besides. */
+    private static List<AskedQuestion> questionsIn(Turn turn) {
+    QuestionReader reader = new QuestionReader(turn.situation(), turn.said());
+    // What a language model has called a remark asks nothing.
+    return turn.isChosen() && turn.decision().all(Command::isNote) ? List.of() : turn.isInStory() ? reader.inStory() : reader.read();
+}
+
+/** Of exact words, only the answer that gives a place can say something besides. */
     static boolean mayHoldMore(Turn turn) {
         return !turn.isExact()
                 || (turn.decision().has(DialogCommand.Answer.class)
@@ -166,7 +171,7 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
             return Optional.of(command).filter(asks -> !hasBetterAnswer(asks));
         }
         if (command instanceof DialogCommand.Start start) {
-            return Optional.of(command).filter(any -> isReport(start) ? !onlyAsks(start) : !isSmallTalk(start));
+            return Optional.of(command).filter(any -> isReport(start) ? turn.isChosen() || !onlyAsks(start) : !isSmallTalk(start));
         }
         return (isAboutOffice() && rest(said.words()).isEmpty())
                         || (command.is(NO_ANSWER)

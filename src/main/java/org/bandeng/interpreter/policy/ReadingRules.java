@@ -1,5 +1,8 @@
 package org.bandeng.interpreter.policy;
 
+import org.bandeng.interpreter.clause.Clause;
+import java.util.function.Predicate;
+import org.bandeng.interpreter.command.DialogCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,6 +12,7 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.reading.CommandBuilder;
 import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.interpreter.reading.OutageOffer;
 
@@ -19,8 +23,7 @@ record ReadingRules(Turn turn, Readings readings) {
     private static final Class<?>[] HIDING = {
         FollowUpCommand.Comment.class,
         FollowUpCommand.Schedule.class,
-        GeneralCommand.SetHome.class,
-        GeneralCommand.MessageToStaff.class,
+        GeneralCommand.Ask.class, GeneralCommand.SetHome.class, GeneralCommand.MessageToStaff.class,
         GeneralCommand.Feature.class
     };
 
@@ -79,44 +82,33 @@ record ReadingRules(Turn turn, Readings readings) {
         if (turn.decision().all(command -> command.is(HIDING)) && readings.ofReport() >= Thresholds.MAYBE_REPORT) {
             return turn.reading(readings.preferring(readings.labelled(Label::isReport)));
         }
-        return turn.withDecision(turn.decision()
-                .map(command -> command instanceof GeneralCommand.SetHome home
+        if (statesGrievance()) {
+    return turn.reading(new Readings(new CommandBuilder(turn.situation(), turn.message())
+        .build(List.of(new Label(Verb.START, "", "", turn.said().text())), turn.said().sentences().get(0).probability(Label::isReport)).stream().toList()));
+}
+return turn.withDecision(turn.decision() .map(command -> command instanceof GeneralCommand.SetHome home
                                 && home.ticket().isEmpty()
                         ? turn.reports().problemIn(home.words()).orElse(command)
                         : command));
     }
 
-    /** One ticket loses no words, while a needless second one sends somebody out for nothing. */
-    Readings unsplit() {
-        return readings.best().filter(best -> reports(best) > 1).isPresent()
-                        && readings.where(reading -> reports(reading) > 1).total() < Thresholds.TO_SPLIT
-                ? readings.preferring(readings.where(reading -> reports(reading) == 1))
-                : readings;
-    }
+    /** Words that say what is wrong are never only an enquiry. A long text is a report if its first sentence is one. */
+private boolean statesGrievance() {
+    List<Clause> sentences = turn.said().sentences();
+    return turn.decision().all(command -> command.is(GeneralCommand.Ask.class, GeneralCommand.Complain.class, GeneralCommand.Unclear.class, GeneralCommand.ListTickets.class))
+            && !turn.isInStory() && !turn.said().isChat() && sentences.size() > 1 && sentences.get(0).mayBeReport();
+}
 
-    private static long reports(Interpretation reading) {
-        return reading.labels().stream().filter(Label::isReport).count();
+/** Marks a report for today if that is likely enough. A story is judged by its first sentence, as it is when it comes in pieces. */
+Decision forToday() {
+    if (!(turn.decision().only() instanceof DialogCommand.Start start) || start.requests().size() > 1 || !turn.startsReport()) {
+        return turn.decision();
     }
-
-    /** Chooses the reading that makes a report, or the ticket of a remark, a matter for today, if that is likely enough. */
-    Readings forToday() {
-        List<Label> labels = readings.best().map(Interpretation::labels).orElse(List.of());
-        if (labels.size() != 1) {
-            return readings;
-        }
-        Label only = labels.get(0);
-        if (only.name().equals(Verb.START.wireName())) {
-            Readings today = readings.labelled(Label::isReport)
-                    .labelled(label -> label.kind().equals("today") || label.isOutage());
-            return today.total() >= Thresholds.MAYBE_TODAY * readings.ofReport()
-                    ? readings.preferring(today)
-                    : readings;
-        }
-        Readings raised = readings.labelled(
-                label -> label.verb() == Verb.RAISE_PRIORITY && label.target().equals(only.target()));
-        return (only.verb() == Verb.COMMENT || only.verb() == Verb.URGE)
-                        && raised.total() >= new ThresholdRule(turn).toRaise()
-                ? readings.preferring(raised)
-                : readings;
-    }
+    Predicate<Label> today = label -> label.isReport() && (label.kind().equals("today") || label.isOutage());
+    double whole = readings.labelled(today).total();
+    boolean pressing = turn.said().opening()
+            .map(first -> whole >= Thresholds.IN_STORY || first.probability(today) >= Thresholds.MAYBE_TODAY * first.probability(Label::isReport))
+            .orElse(start.request().today() || whole > Thresholds.MAYBE_TODAY * readings.ofReport());
+    return Decision.of(new DialogCommand.Start(start.request().forToday(pressing), start.replaces()));
+}
 }

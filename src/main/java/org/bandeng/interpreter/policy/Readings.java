@@ -28,7 +28,7 @@ record Readings(List<Interpretation> all) {
     /** Returns the readings that remain when the best one has turned out not to apply. */
     Readings withoutBest() {
         Interpretation first = all.get(0);
-        double left = first.isExact() ? 1 : Math.max(1 - first.probability(), Double.MIN_NORMAL);
+        double left = first.isExact() || first.chosen() ? 1 : Math.max(1 - first.probability(), Double.MIN_NORMAL);
         return new Readings(all.subList(1, all.size())).scaledBy(left);
     }
 
@@ -68,8 +68,7 @@ record Readings(List<Interpretation> all) {
         return probabilityOf(command -> command.is(types));
     }
 
-    double probabilityOf(Predicate<Command> wanted) {
-        return all.stream()
+    double probabilityOf(Predicate<Command> wanted) { return counted().all.stream()
                 .filter(reading -> reading.commands().stream().anyMatch(wanted))
                 .mapToDouble(Interpretation::probability)
                 .sum();
@@ -83,14 +82,24 @@ record Readings(List<Interpretation> all) {
         return labelled(Label::isReport).total();
     }
 
-    /** Returns how much of the probability the readings with such a label have. A language model's only choice has all of it. */
-    double shareOf(Predicate<Label> wanted) {
-        return labelled(wanted).total() / Math.max(total(), Double.MIN_NORMAL);
-    }
+    /** Returns how much of the probability the readings with such a label have. */
+double shareOf(Predicate<Label> wanted) {
+    return labelled(wanted).total() / Math.max(counted().total(), Double.MIN_NORMAL);
+}
+
+/** Returns whether the best reading is a language model's choice. */
+boolean isChosen() {
+    return best().filter(Interpretation::chosen).isPresent();
+}
+
+/** The guesses behind a language model's choice count only once its handler has declined. */
+private Readings counted() {
+    return isChosen() ? where(Interpretation::chosen) : this;
+}
 
     /** Returns the readings that have such a label. */
     Readings labelled(Predicate<Label> wanted) {
-        return where(reading -> reading.labels().stream().anyMatch(wanted));
+        return counted().where(reading -> reading.labels().stream().anyMatch(wanted));
     }
 
     Readings where(Predicate<Interpretation> wanted) {

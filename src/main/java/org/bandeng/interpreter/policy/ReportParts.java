@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.policy;
 
+import org.bandeng.interpreter.Thresholds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,8 +38,7 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
         List<Command> commands = new ArrayList<>(decision.commands());
         commands.removeIf(command -> framing(command).isPresent());
         commands.set(commands.indexOf(start), counted(start, framing, commands.size() == 1));
-        if (turn.situation().dialog().top() == null
-                && framing.stream().anyMatch(words -> said.read(words).isAnger())) {
+        if (turn.situation().dialog().top() == null && said.isChat() && framing.stream().anyMatch(words -> said.read(words).isAnger())) {
             commands.add(0, new GeneralCommand.Inform("apology"));
         }
         return decision.withCommands(commands);
@@ -51,11 +51,10 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
         }
         if (command instanceof GeneralCommand.Complain complaint) {
             return Optional.of(complaint.words())
-                    .filter(words -> !said.read(words).mayBeReport());
+                    .filter(words -> !said.isChat() || !said.read(words).mayBeReport());
         }
         return command instanceof GeneralCommand.Ask ask
-                ? Optional.of(ask.question()).filter(words -> said.read(words).isAnger())
-                : Optional.empty();
+                ? Optional.of(ask.question()).filter(words -> said.read(words).isAnger() || (!said.isChat() && !said.read(words).announcesMatter())) : Optional.empty();
     }
 
     private Command counted(DialogCommand.Start start, List<Input.Words> framing, boolean alone) {
@@ -63,7 +62,8 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
         List<Input.Words> matters = new ArrayList<>(given.size() > 1 ? joined(given) : given);
         Input.Words first = matters.get(0);
         if (matters.size() == 1 && alone && !start.replaces() && (given.size() > 1 || !framing.isEmpty())) {
-            matters.set(0, atNamedPlace(first.withText(said.text()), said.words()));
+            Input.Words whole = atNamedPlace(first.withText(said.text()), said.words());
+matters.set(0, said.sentences().size() > 1 ? whole.forScript(turn.reports().category(said.text())) : whole);
         } else if (!framing.isEmpty()) {
             matters.set(0, first.withText(inOrder(Stream.concat(Stream.of(first), framing.stream()))));
         }
@@ -96,9 +96,10 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
         Clause words = said.read(part);
         NewMatter.Earlier earlier =
                 new NewMatter.Earlier(before.script(), before.text(), NewMatter.placeIn(before), false);
-        return said.announcesMatterAt(Math.max(1, words.start()))
-                || new NewMatter(words, part.at(words.place()), words.probability(Label::isReport)).leaves(earlier);
-    }
+        NewMatter evidence = new NewMatter(words, part.at(words.place()), words.probability(Label::isReport));
+// One ticket loses no words, while a needless second one sends somebody out for nothing.
+boolean several = turn.readings().where(reading -> reading.labels().stream().filter(Label::isReport).count() > 1).total() >= Thresholds.TO_ACT;
+return several && (said.announcesMatterAt(Math.max(1, words.start())) || (said.isChat() ? evidence.leaves(earlier) : evidence.hasCueOrPlace(earlier))); }
 
     private Input.Words with(Input.Words matter, Input.Words part) {
         return atNamedPlace(matter.withText(inOrder(Stream.of(matter, part))), part);
@@ -134,7 +135,7 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
     /** A category that people mention in passing counts only if a clause names a problem of it. */
     private Input.Words categorized(Input.Words request) {
         if (!turn.situation().isScript(request.script(), script -> script.head().inPassing())
-                || said.read(request).parts().size() < 2) {
+                || said.read(request).parts().size() < 2 || said.read(request).opening().isPresent()) {
             return request;
         }
         List<Problem> named = Problems.in(said.read(request));

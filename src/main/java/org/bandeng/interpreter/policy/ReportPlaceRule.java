@@ -1,5 +1,7 @@
 package org.bandeng.interpreter.policy;
 
+import org.bandeng.interpreter.command.Repair;
+import org.bandeng.interpreter.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,9 @@ record ReportPlaceRule(Turn turn, Situation situation, Clause said, MessageReade
     }
 
     Decision apply() {
+if (turn.isExact() && !said.isListed(Repair.OTHER_MATTER)) {
+    return turn.decision();
+}
         return turn.decision().map(command -> command instanceof DialogCommand.Start start ? located(start) : command);
     }
 
@@ -88,7 +93,7 @@ record ReportPlaceRule(Turn turn, Situation situation, Clause said, MessageReade
                     : guessed(request);
         }
         Input.Words located = EarlierPlace.inTalk(situation, reader)
-                .map(earlier -> earlier.next(words, request))
+                .map(earlier -> earlier.next(words, request, turn.subject() instanceof Subject.OfTicket about && !about.ours()))
                 .orElse(request);
         // A street lamp is not in the resident's flat.
         return !located.place().named()

@@ -16,38 +16,39 @@ public enum Rule implements Coded {
     NAMED_TICKET(Scope.ALL, turn -> turn.reading(new ReadingRules(turn).aboutNamedTicket())),
     AWAITED_TEXT(Scope.ALL, turn -> turn.reading(new ReadingRules(turn).withAwaitedText())),
     OUTAGE_OFFER(Scope.ALL, turn -> new ReadingRules(turn).withOutageOffer()),
-    MAYBE_REPORT(Scope.GUESS, turn -> new ReadingRules(turn).asReport()),
-    ONE_TICKET(Scope.GUESS, turn -> turn.reading(new ReadingRules(turn).unsplit())),
-    MAYBE_TODAY(Scope.GUESS, turn -> turn.reading(new ReadingRules(turn).forToday())),
+    MAYBE_REPORT(Scope.LEARNED, turn -> new ReadingRules(turn).asReport()),
+    
+    
     ALARM(Scope.ALL, DangerRules::new, DangerRules::alarm),
     THRESHOLD(Scope.GUESS, ThresholdRule::new, ThresholdRule::apply),
     STATED_RATING(Scope.GUESS, StatedRating::new, StatedRating::apply),
     CONFIRMATION(Scope.ALL, ConfirmationRules::new, ConfirmationRules::confirm),
     WHICH_TICKET(Scope.ALL, ConfirmationRules::new, ConfirmationRules::whichTicket),
     MERGE(Scope.GUESSED_MATTER, SeveralTickets::new, SeveralTickets::merge),
-    OTHER_PROBLEM(Scope.GUESSED_MATTER, CorrectedProblems::new, CorrectedProblems::apply),
-    REPORT_PARTS(Scope.GUESSED_MATTER, ReportParts::new, ReportParts::apply),
+    OTHER_PROBLEM(Scope.LEARNED_MATTER, CorrectedProblems::new, CorrectedProblems::apply),
+    REPORT_PARTS(Scope.LEARNED_MATTER, ReportParts::new, ReportParts::apply), MAYBE_TODAY(Scope.LEARNED, ReadingRules::new, ReadingRules::forToday),
     REPEATED_REPORT(Scope.MATTER, RepeatedReports::new, RepeatedReports::apply),
-    POLITE_WORDS(Scope.GUESSED_MATTER, ToneRules::new, ToneRules::politeness),
+    POLITE_WORDS(Scope.LEARNED_MATTER, ToneRules::new, ToneRules::politeness),
     ALL_TICKETS(Scope.MATTER, SeveralTickets::new, SeveralTickets::forAll),
     ANGER(Scope.GUESSED_MATTER, ToneRules::new, ToneRules::anger),
     ERASURE(Scope.WORDS, WordingRules::new, WordingRules::erasure),
     UNKNOWN_JOB(Scope.GUESS, WordingRules::new, WordingRules::unknownJob),
-    ONLY_ASKED(Scope.GUESS, WordingRules::new, WordingRules::onlyAsked),
+    ONLY_ASKED(Scope.LEARNED, WordingRules::new, WordingRules::onlyAsked),
     QUESTIONS(Scope.WORDS, turn -> turn.withDecision(QuestionRule.apply(turn))),
-    SHARPENED_ENQUIRY(Scope.GUESS, WordingRules::new, WordingRules::sharpenedEnquiry),
+    SHARPENED_ENQUIRY(Scope.LEARNED, WordingRules::new, WordingRules::sharpenedEnquiry),
     SUBJECT(Scope.GUESS, SubjectRule::new, SubjectRule::apply),
-    OPENING_WORDS(Scope.GUESS, WordingRules::new, WordingRules::opening),
+    OPENING_WORDS(Scope.LEARNED, WordingRules::new, WordingRules::opening),
     DANGER_QUESTION(Scope.WORDS, DangerRules::new, DangerRules::question),
     REOPENING(Scope.ALL, ConfirmationRules::new, ConfirmationRules::reopening),
     DRAFT_PLACE(Scope.GUESS, DraftPlaceRule::new, DraftPlaceRule::apply),
     TICKET_PLACE(Scope.GUESS, PlaceRule::new, PlaceRule::apply),
-    REPORT_PLACE(Scope.GUESS, ReportPlaceRule::new, ReportPlaceRule::apply),
+    REPORT_PLACE(Scope.ALL, ReportPlaceRule::new, ReportPlaceRule::apply),
     PHONE(Scope.ALL, PhoneRule::new, PhoneRule::apply),
     PROTEST(Scope.WORDS, ProtestRule::new, ProtestRule::apply),
     TODAY(Scope.ALL, TodayRule::new, TodayRule::apply),
     PARKING(Scope.ALL, ParkingRule::new, ParkingRule::apply),
-    OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
+    STORY(Scope.GUESSED_MATTER, StoryRule::new, StoryRule::apply),
+OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
     FEATURE_SUBJECT(Scope.ALL, FeatureSubject::apply),
     UNKNOWN_WORDS(Scope.ALL, UnknownWords::new, UnknownWords::apply),
     ALARM_GUARD(Scope.ALL, AlarmGuard::apply);
@@ -60,7 +61,9 @@ public enum Rule implements Coded {
         GUESS,
         /** Words about the sender's reports, and not about an emergency, a job or a feature's question. */
         MATTER,
-        GUESSED_MATTER;
+        GUESSED_MATTER,
+/** A guess of the learned model. A language model's choice needs no repair. */
+LEARNED, LEARNED_MATTER;
 
         boolean covers(Turn turn) {
             return switch (this) {
@@ -73,6 +76,8 @@ public enum Rule implements Coded {
                             && !turn.decision().has(EmergencyCommand.class, GeneralCommand.AnswerFeature.class)
                             && !turn.said().isListed(Repair.OTHER_MATTER);
                 case GUESSED_MATTER -> !turn.isExact() && MATTER.covers(turn);
+case LEARNED -> !turn.isChosen() && GUESS.covers(turn);
+case LEARNED_MATTER -> !turn.isChosen() && GUESSED_MATTER.covers(turn);
             };
         }
     }

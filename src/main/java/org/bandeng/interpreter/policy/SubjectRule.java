@@ -51,7 +51,7 @@ record SubjectRule(
         boolean vague = subject instanceof Subject.OfReport report
                 && (report.asked().vague()
                         || situation.askingScript().filter(Script::isFallback).isPresent());
-        if (subject == null || subject instanceof Subject.OfFeature || vague) {
+        if (subject == null || subject instanceof Subject.OfFeature || vague || (turn.isChosen() && !turn.isAside())) {
             return guessed;
         }
         // Before any answer, a bare 打错了 can only mean the report itself.
@@ -83,8 +83,7 @@ record SubjectRule(
         }
         return Stream.of(
                 command.is(GeneralCommand.Unclear.class, GeneralCommand.Complain.class)
-                                && isOwnOpenTalk()
-                                && !said.announcesMatter()
+                                && (turn.isAside() || (isOwnOpenTalk() && !said.announcesMatter()))
                         ? note(said.words())
                         : command);
     }
@@ -129,7 +128,7 @@ record SubjectRule(
         return !(unattended
                         && probability >= Thresholds.SURE
                         && !ticket.script().equals(request.script()))
-                && !(ticket.isFinished() && probability >= Thresholds.TO_CHANGE)
+                && !(ticket.isFinished() && probability >= Thresholds.LIKELY)
                 && !evidence.leaves(
                         new NewMatter.Earlier(ticket.script(), ticket.words(), ticket.place(), about().ours()));
     }
@@ -157,14 +156,12 @@ record SubjectRule(
                     : report.asked().isForText();
             return answers ? PlaceAnswer.of(situation, turn.message(), words) : new DialogCommand.AddDetail(words);
         }
-        return said.read(words).isAnger()
-                ? new FollowUpCommand.Complain(about().ticket(), words)
-                : FollowUpCommand.Comment.plain(about().ticket(), words);
+        return FollowUpCommand.Comment.plain(about().ticket(), words);
     }
 
     /** The office's knowledge answers it if it can. */
     private Command question(Input.Words words) {
-        if (!said.read(words).isQuestion() && !said.read(words).isShort()) {
+        if (!said.read(words).isShort() && (!said.read(words).isQuestion() || !said.isChat())) {
             return note(words);
         }
         List<AskedQuestion> asked = List.of(new AskedQuestion(words.text(), AskedQuestion.Topic.GENERAL));
@@ -190,7 +187,16 @@ record SubjectRule(
                 || (!(subject instanceof Subject.OfReport) && (otherKind || isLengthyMatter()));
     }
 
-    /** Such words say more than a remark does, and would be a report, a complaint or a question by themselves. */
+    /** Returns whether the words read like a report of their own. */
+boolean suggestsOther() {
+    if (!(subject instanceof Subject.OfTicket about) || about.ours()) {
+    return true;
+}
+double probability = turn.readings().labelled(label -> label.isReport() || label.verb() == Verb.ASK).total();
+return probability >= (said.isChat() ? MAYBE_OTHER : Thresholds.TO_ACT) && said.isUnlike(about.ticket().script());
+}
+
+/** Such words say more than a remark does, and would be a report, a complaint or a question by themselves. */
     private boolean isLengthyMatter() {
         return said.length() > LONGEST_REMARK
                 && turn.readings()

@@ -1,5 +1,8 @@
 package org.bandeng.interpreter.policy;
 
+import org.bandeng.interpreter.clause.QuestionReader;
+import java.util.stream.Stream;
+import java.util.List;
 import java.util.function.Predicate;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Subject;
@@ -14,44 +17,25 @@ import org.bandeng.interpreter.command.FollowUpCommand.Schedule.Step;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.reading.ScheduleBuilder;
 
-/** Replaces a guess that is not probable enough by something that is right in every case. */
+/** The one fallback: the words of an unsure command go to their subject. Without one, {@link UnknownWords} brings them to a person. */
 record ThresholdRule(Turn turn, Readings readings) {
 
-    /** Commands that change something by themselves. */
-    private static final Class<?>[] CHANGING = {
-        FollowUpCommand.Relocate.class,
-        FollowUpCommand.Recategorize.class,
-        FollowUpCommand.SameProblem.class,
-        DialogCommand.Cancel.class,
-        GeneralCommand.SetHome.class,
-        GeneralCommand.RequestPerson.class,
-        GeneralCommand.ReturnToBot.class,
-        GeneralCommand.Work.class,
-        GeneralCommand.Feature.class
-    };
+/** These only take the words down, so the fallback could do no less. */
+private static final Class<?>[] TAKING_DOWN = {
+    DialogCommand.Answer.class, DialogCommand.Correct.class, DialogCommand.AddDetail.class, DialogCommand.Skip.class, DialogCommand.RepeatQuestion.class,
+    FollowUpCommand.Comment.class, EmergencyCommand.UpdateEmergency.class,
+    GeneralCommand.AnswerFeature.class, GeneralCommand.AskAgain.class, GeneralCommand.Deny.class, GeneralCommand.Inform.class,
+    GeneralCommand.Complain.class, GeneralCommand.Unclear.class, GeneralCommand.MessageToStaff.class, GeneralCommand.SetContact.class
+};
 
-    /** Commands that lead to a question first. */
-    private static final Class<?>[] ASKING = {
-        FollowUpCommand.Withdraw.class,
-        FollowUpCommand.Fixed.class,
-        FollowUpCommand.Rate.class,
-        FollowUpCommand.OtherProblem.class
-    };
+/** Commands with much the same effect. A model that wavers between them is still sure of what the sender wants. */
+private static final List<List<Class<?>>> ALIKE = List.of(
+    List.of(FollowUpCommand.Withdraw.class, FollowUpCommand.Fixed.class, FollowUpCommand.Rate.class, DialogCommand.Cancel.class),
+    List.of(FollowUpCommand.Urge.class, FollowUpCommand.Complain.class, FollowUpCommand.NotFixed.class, FollowUpCommand.RaisePriority.class),
+    List.of(FollowUpCommand.AskAbout.class, FollowUpCommand.ShowStatus.class, GeneralCommand.ListTickets.class, GeneralCommand.Ask.class),
+    List.of(EmergencyCommand.AllClear.class, EmergencyCommand.NoDanger.class));
 
-    /** The model has learned from short messages, and finds these wishes in any long explanation. */
-    private static final Class<?>[] DOUBTED = {
-        FollowUpCommand.Withdraw.class,
-        FollowUpCommand.Fixed.class,
-        FollowUpCommand.RaisePriority.class,
-        FollowUpCommand.Recategorize.class,
-        FollowUpCommand.AskAbout.class,
-        DialogCommand.Cancel.class,
-        GeneralCommand.SetHome.class,
-        GeneralCommand.RequestPerson.class,
-        GeneralCommand.Feature.class
-    };
-
-    static final int LOWEST_GOOD_SCORE = 3;
+static final int LOWEST_GOOD_SCORE = 3;
 
     ThresholdRule(Turn turn) {
         this(turn, turn.readings());
@@ -60,8 +44,15 @@ record ThresholdRule(Turn turn, Readings readings) {
     Decision apply() {
         return readings.all().isEmpty()
                 ? turn.decision()
-                : turn.decision().map(this::ifProbable).map(this::besideRating);
+                : turn.decision().flatMap(this::checked).map(this::besideRating); }
+
+/** Beside a report, the words of an unsure command are a part of its text. */
+private Stream<Command> checked(Command command) {
+    if (turn.startsReport(command)) {
+        return Stream.of(command);
     }
+    return turn.startsReport() && command instanceof GeneralCommand && !isProbable(command) ? Stream.empty() : Stream.of(ifProbable(command));
+}
 
     /** A low rating brings in staff, but the fault that follows it belongs on the ticket, which shows no neighbour's chat. */
     private Command besideRating(Command command) {
@@ -77,7 +68,8 @@ record ThresholdRule(Turn turn, Readings readings) {
     }
 
     private Command ifProbable(Command command) {
-        if (command instanceof FollowUpCommand.NotFixed fault) {
+        // Nobody comes for a note on a finished job, so the bot asks instead.
+if (command instanceof FollowUpCommand.NotFixed fault && !fault.ticket().isOpen()) {
             boolean sure = reaches(Thresholds.SURE, FollowUpCommand.NotFixed.class, same -> same.ticket()
                             .equals(fault.ticket()))
                     && new Verdict(turn.said().read(fault.words())).saysNotFixed();
@@ -87,30 +79,22 @@ record ThresholdRule(Turn turn, Readings readings) {
             return ifProbableStep(step);
         }
         if (command instanceof GeneralCommand.Work work && work.action().equals(ScheduleBuilder.TELL_RESIDENT)) {
-            return readings.probabilityOf(GeneralCommand.Work.class, FollowUpCommand.Schedule.class)
-                            >= Thresholds.TO_CHANGE
+            return readings.probabilityOf(GeneralCommand.Work.class, FollowUpCommand.Schedule.class) >= Thresholds.TO_ACT
                     ? command
                     : insteadOf(command);
         }
-        if (command instanceof EmergencyCommand.NoDanger calm && !reaches(calm, Thresholds.SURE)) {
+        if (command instanceof EmergencyCommand.NoDanger calm && !isSure(EmergencyCommand.NoDanger.class, any -> true)) {
             return ifProbable(new EmergencyCommand.AllClear(calm.ticket(), calm.words()));
         }
-        if (command instanceof EmergencyCommand.AllClear) {
-            return readings.probabilityOf(EmergencyCommand.AllClear.class, EmergencyCommand.NoDanger.class)
-                            >= Thresholds.TO_CLOSE
-                    ? command
-                    : turn.safe();
-        }
+        
         return ifProbableRemark(command);
     }
 
     private Command ifProbableRemark(Command command) {
-        if (command instanceof FollowUpCommand.Rate rate && reaches(rate, Thresholds.TO_ASK)) {
+        if (command instanceof FollowUpCommand.Rate rate && isProbable(rate)) {
             // A low rating reopens the ticket, so it needs its number.
             return rate.stated()
-                            || reaches(
-                                    Thresholds.SURE,
-                                    FollowUpCommand.Rate.class,
+                            || isSure(FollowUpCommand.Rate.class,
                                     each -> each.score() >= LOWEST_GOOD_SCORE)
                     ? rate
                     : rate.withoutScore();
@@ -120,38 +104,30 @@ record ThresholdRule(Turn turn, Readings readings) {
                 && readings.ofReport() <= 1 - Thresholds.SURE) {
             return new FollowUpCommand.Comment(comment.ticket(), "detail", comment.words());
         }
-        if (turn.isSmallTalk(command) && !turn.isSurelySmallTalk()) {
-            return insteadOfSmallTalk();
-        }
-        return reaches(command, needed(command)) ? command : insteadOf(command);
-    }
+        return isProbable(command) ? command : insteadOf(command);
+}
 
-    /** The words go to their subject. Without one, {@link UnknownWords} brings them to a person. */
-    private Command insteadOfSmallTalk() {
-        boolean belongs = turn.subject() instanceof Subject.OfTicket
-                || turn.isAsked()
-                || turn.withStaff()
-                || turn.situation().isInDanger()
-                || readings.ofReport() >= Thresholds.MAYBE_REPORT;
-        return belongs ? turn.safe() : new GeneralCommand.Unclear(turn.said().words());
+private boolean isProbable(Command command) {
+    if (turn.isSmallTalk(command)) {
+        return turn.isSurelySmallTalk();
     }
+    // Without a subject, a question is answered by an entry that fits it, or else reaches a person as an enquiry.
+    boolean enquiry = command instanceof GeneralCommand.Ask && !turn.isInStory() && (turn.said().isQuestion() || QuestionReader.isKnown(turn.said()));
+    List<Class<?>> alike = ALIKE.stream().filter(group -> group.contains(command.getClass())).findFirst().orElse(List.of(command.getClass()));
+    // Like small talk, an address that names no known place would end a report that it hides.
+double needed = command instanceof GeneralCommand.SetHome home && home.words().place().places().isEmpty() ? Thresholds.SMALL_TALK : turn.threshold();
+return enquiry || command.is(TAKING_DOWN) || turn.isChosen() || readings.probabilityOf(each -> alike.contains(each.getClass())) >= needed;
+}
 
-    /** A doubtful step changes no time, and its words still reach the other side. Only a sure one may undo an agreed time. */
+/** A doubtful step changes no time, and its words still reach the other side. Only a sure one may undo an agreed time. */
     private Command ifProbableStep(FollowUpCommand.Schedule step) {
-        double needed =
-                switch (step.step()) {
-                    case ASK -> 0;
-                    case PROPOSE -> Thresholds.TO_ASK;
-                    case AGREE, DECLINE, CANCEL -> Thresholds.TO_CHANGE;
-                };
+        double needed = step.step() == Step.ASK ? 0 : Thresholds.TO_ACT;
         // Calling a visit off says no to its time, too.
         if (reaches(
                 needed,
                 FollowUpCommand.Schedule.class,
                 same -> same.step() == step.step() || (step.step() == Step.DECLINE && same.step() == Step.CANCEL))) {
-            boolean sure = reaches(
-                    Thresholds.SURE,
-                    FollowUpCommand.Schedule.class,
+            boolean sure = isSure(FollowUpCommand.Schedule.class,
                     same -> same.step() == step.step() && same.ticket().equals(step.ticket()));
             return new FollowUpCommand.Schedule(step.ticket(), step.step(), step.time(), sure, step.words());
         }
@@ -164,31 +140,10 @@ record ThresholdRule(Turn turn, Readings readings) {
                 : FollowUpCommand.Comment.plain(step.ticket(), step.words());
     }
 
-    private double needed(Command command) {
-        boolean smallTalk = command instanceof DialogCommand.Start && !turn.startsReport(command);
-        Clause words = command instanceof FollowUpCommand about ? turn.said().read(about.words()) : turn.said();
-        if ((smallTalk || command.is(DOUBTED)) && !words.isShort() && hasOwnSubject()) {
-            return Thresholds.SURE;
-        }
-        if (command instanceof FollowUpCommand.RaisePriority) {
-            return toRaise();
-        }
-        return command.is(CHANGING) ? Thresholds.TO_CHANGE : smallTalk || command.is(ASKING) ? Thresholds.TO_ASK : 0;
-    }
-
-    /** Beside its subject, only the office's list and a demand raise a ticket. */
-    double toRaise() {
-        return hasOwnSubject() ? Thresholds.TO_CHANGE : Thresholds.MAYBE_TODAY;
-    }
-
-    private boolean hasOwnSubject() {
-        Subject subject = turn.subject();
-        return subject != null && !subject.ours() && !(subject instanceof Subject.OfFeature);
-    }
-
-    private boolean reaches(Command command, double needed) {
-        return reaches(needed, command.getClass(), any -> true);
-    }
+    /** Only the learned model's probabilities are measured, so a language model's choice skips no question. */
+private <T> boolean isSure(Class<T> type, Predicate<T> sort) {
+    return !turn.isChosen() && reaches(Thresholds.SURE, type, sort);
+}
 
     /** The sum builds the commands of every reading, so it is left out where any probability will do. */
     private <T> boolean reaches(double needed, Class<T> type, Predicate<T> sort) {
@@ -203,7 +158,9 @@ record ThresholdRule(Turn turn, Readings readings) {
         return command instanceof FollowUpCommand about
                         && about.ticket().status() != KnownTicket.Status.WITHDRAWN
                         && !turn.withStaff()
-                ? FollowUpCommand.Comment.plain(about.ticket(), about.words())
-                : turn.safe();
-    }
+                ? FollowUpCommand.Comment.plain(about.ticket(), about.words()) : belongsSomewhere() ? turn.safe() : new GeneralCommand.Unclear(turn.said().words()); }
+
+private boolean belongsSomewhere() {
+    return turn.subject() instanceof Subject.OfTicket || turn.isAsked() || turn.withStaff() || turn.situation().isInDanger() || readings.ofReport() >= Thresholds.MAYBE_REPORT;
+}
 }

@@ -61,7 +61,7 @@ record ToneRules(Turn turn, Situation situation, Clause said, Decision decision)
 
     /** A grumble gets the question what has happened, and a threat to retaliate gets a word against it. */
     Decision anger() {
-        Command only = decision.only();
+        Command only = turn.isChosen() ? null : decision.only();
         if (only != null && isGrumble(only)) {
             return decision.withCommands(List.of(new GeneralCommand.Complain(said.words())));
         }

@@ -1,5 +1,7 @@
 package org.bandeng.interpreter.policy;
 
+import org.bandeng.interpreter.command.CorrectionCommand;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Thresholds;
@@ -14,10 +16,16 @@ import org.bandeng.interpreter.command.Verb;
 /** Brings words that fit nothing to a person. They may be a cry for help that no model has recognized. */
 record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision) {
 
-    /** Fewer letters are a slip, or the first piece of a sentence. */
+    /** A note does all that these ask for. */
+private static final Set<Verb> TELLING = Set.of(Verb.START, Verb.COMMENT, Verb.ADD_DETAIL, Verb.ANSWER, Verb.CORRECT, Verb.SKIP, Verb.REPEAT_QUESTION, Verb.UNCLEAR, Verb.SET_CONTACT);
+
+/** Fewer letters are a slip, or the first piece of a sentence. */
     private static final int FEWEST_LETTERS = 3;
 
-    UnknownWords(Turn turn) {
+    /** Shows staff that words on a ticket or in a report wait for them. */
+static final Command FOR_STAFF = new GeneralCommand.PassOn(GeneralCommand.PassOn.BESIDE_NOTE);
+
+UnknownWords(Turn turn) {
         this(turn, turn.said(), turn.readings(), turn.decision());
     }
 
@@ -35,7 +43,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
     private boolean isUnread() {
         boolean answers =
                 turn.isAsked() && !decision.has(DialogCommand.AddDetail.class, DialogCommand.RepeatQuestion.class);
-        return !answers && !isLikely(Thresholds.TO_SPLIT);
+        return !answers && !isLikely(Thresholds.TO_ACT);
     }
 
     private Decision inEnglishToo() {
@@ -52,7 +60,11 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
             return decision.flatMap(command -> turn.isSmallTalk(command) ? Stream.empty() : Stream.of(command))
                     .map(command -> fitsNothing(command) && !turn.isAsked() ? passOn() : command);
         }
-        Command only = decision.only();
+        if (isOnlyNoted() && mayWantMore()) {
+    Command passOn = turn.isAside() && turn.message().mayTellOfHarm() ? passOn() : FOR_STAFF;
+    return decision.withCommands(Stream.concat(decision.commands().stream(), Stream.of(passOn)).toList());
+}
+Command only = decision.only();
         if (only == null || turn.isAsked() || !fitsNothing(only) || isOpening()) {
             return decision;
         }
@@ -60,7 +72,16 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
         return with(passOn(), Stream.of(only).filter(any -> isLikely(Thresholds.MAYBE_REPORT)));
     }
 
-    /** The question about danger gives the numbers to call itself. */
+    private boolean isOnlyNoted() {
+    return decision instanceof Decision.Execute && decision.all(command -> command.isNote() || command.is(DialogCommand.AddDetail.class, CorrectionCommand.ReplaceCategory.class));
+}
+
+/** Returns whether the best guess was a command that has not run, or none at all. */
+private boolean mayWantMore() {
+    return readings.best().stream().flatMap(best -> best.labels().stream()).anyMatch(label -> label.isAside() || label.kind().equals("chat") || !TELLING.contains(label.verb()));
+}
+
+/** The question about danger gives the numbers to call itself. */
     private Command passOn() {
         return new GeneralCommand.PassOn(decision.asks(Confirmation.Kind.DANGER) ? "passed-on-brief" : "passed-on");
     }
@@ -71,7 +92,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
                 || (command instanceof GeneralCommand.Complain complaint
                         && complaint.words().script().isEmpty()
                         && !said.mayBeAnger()
-                        && readings.shareOf(label -> label.verb() == Verb.COMPLAIN) < Thresholds.TO_CHANGE);
+                        && readings.shareOf(label -> label.verb() == Verb.COMPLAIN) < Thresholds.LIKELY);
     }
 
     private boolean isLikely(double asReport) {

@@ -149,7 +149,7 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
             return said.length() == 1
                     || (said.probability(label -> label.verb() == Verb.UNCLEAR
                                             || label.kind().equals("chat"))
-                                    >= Thresholds.TO_CHANGE
+                                    >= Thresholds.LIKELY
                             && !QuestionReader.isKnown(said));
         }
         return command instanceof DialogCommand.Start start

@@ -54,9 +54,13 @@ public record OutageOffer(Situation situation, Message message) {
                 && reading.commands().stream().anyMatch(command -> isAnswer(command, takes));
     }
 
-    private static boolean isAnswer(Command command, boolean takes) {
+    public static boolean is(ChatQuestion question) {
+    return question.command().equals(NAME);
+}
+
+private static boolean isAnswer(Command command, boolean takes) {
         return command instanceof GeneralCommand.AnswerFeature answer
-                && answer.question().command().equals(NAME)
+                && is(answer.question())
                 && answer.value().isEmpty() != takes;
     }
 

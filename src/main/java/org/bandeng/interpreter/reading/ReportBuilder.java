@@ -124,11 +124,14 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
         if (situation.isTakingReport() && script.equals(situation.askingScript()) && isSameReport(words)) {
             return words.place().named() ? new DialogCommand.Answer(words) : new DialogCommand.AddDetail(words);
         }
-        if (script.isPresent()) {
-            return start(script.get(), words);
-        }
-        boolean telling = words.text().codePoints().filter(Character::isLetter).count() >= MIN_CATCH_ALL_LETTERS;
-        return known(words)
+        return registered(words, script, own.isPresent());
+}
+
+private Command registered(Input.Words words, Optional<Script> script, boolean officesOwn) {
+boolean telling = words.text().codePoints().filter(Character::isLetter).count() >= MIN_CATCH_ALL_LETTERS;
+// No standard answer settles what has gone wrong for somebody: 补贴没到账.
+boolean grievance = !officesOwn && telling && script.stream().allMatch(Script::answersQuestions) && Clause.of(situation, message).read(words).mayBeReport();
+return (grievance ? choice().catchAll() : script).map(taking -> start(taking, words)).or(() -> known(words))
                 .or(() -> choice().catchAll().filter(any -> telling).map(any -> start(any, words)))
                 .orElseGet(() -> unclear(words));
     }
@@ -254,11 +257,16 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
     }
 
     /** Returns the name of the script that would take these words as a report; empty if there is none. */
-    String category(String words) {
+    public String category(String words) {
         return choice().specific(words).or(choice()::catchAll).map(Script::name).orElse("");
     }
 
-    /** Returns the category that a correction names instead of the present one; empty if it names none that is likely. */
+    /** Returns the category of a report that has come in pieces, which is that of the whole. */
+public String category(List<String> pieces) {
+    return category(message.reader().mask(String.join("\n", pieces)));
+}
+
+/** Returns the category that a correction names instead of the present one; empty if it names none that is likely. */
     Optional<Script> correctedScript(String words, String present) {
         if (chosen.containsKey(words)) {
             return Optional.of(chosen.get(words))

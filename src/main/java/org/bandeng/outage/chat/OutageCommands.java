@@ -56,8 +56,8 @@ public class OutageCommands implements ChatFeature {
     /** Returns empty if no notice applies and the command needs one. */
     Mono<Notice> reply(GeneralCommand.Outage command, MessageContext context) {
         Utility utility = command.utility();
-        if (utility == null) {
-            return list(command.place(), context);
+        if (utility == null) { return command.kind() == GeneralCommand.Outage.Kind.LIST ? list(command.place(), context)
+: current(outage -> outage.terms().touches(context.resident().home(), context.directory())).next().flatMap(any -> list(command.place(), context));
         }
         Enquiry enquiry = new Enquiry(utility, command.place());
         return switch (command.kind()) {
@@ -67,7 +67,7 @@ public class OutageCommands implements ChatFeature {
             case PLACED -> explain(enquiry, running(enquiry, context), context);
             case MENTION -> mention(enquiry, context);
             case MENTION_OR_DENY -> mentionOrDeny(enquiry, context);
-            case LIST -> list(command.place(), context);
+            case LIST, LIST_IF_ANNOUNCED -> list(command.place(), context);
         };
     }
 

@@ -110,7 +110,9 @@ class TicketActionExecutor implements DialogActionExecutor {
                         DialogAction.Recategorize.class,
                         (action, context) -> attempt(
                                 action.ticket(), "changed", context, ticket -> recategorize(ticket, action, context))),
-                values(DialogAction.NoteParking.class, this::noteParking),
+                values(DialogAction.ReplaceCategory.class, (action, context) -> attempt(action.ticket(), "changed", context, ticket -> ticketCorrections.replaceCategory(ticket.number(), action.category(), action.title()))),
+silent(DialogAction.KeepWords.class, this::keepWords),
+values(DialogAction.NoteParking.class, this::noteParking),
                 values(DialogAction.RetractRating.class, this::retractRating),
                 values(DialogAction.Merge.class, this::merge),
                 values(DialogAction.Complain.class, this::complain),
@@ -182,7 +184,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 action.ticket(),
                 "changed",
                 context,
-                ticket -> priorities.makeForToday(ticket.number(), actor(ticket, context), action.note()));
+                ticket -> priorities.makeForToday(ticket.number(), actor(ticket, context), words(ticket, action.note(), context)));
     }
 
     private Mono<Map<String, String>> raiseAlarm(DialogAction.RaiseAlarm action, MessageContext context) {
@@ -207,7 +209,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 "changed",
                 context,
                 ticket -> isReporter(ticket, context)
-                        ? ticketCorrections.noteParking(ticket.number(), said, action.adds(), action.note())
+                        ? ticketCorrections.noteParking(ticket.number(), said, action.adds(), words(ticket, action.note(), context))
                         : addWords(ticket, action.note(), context));
     }
 
@@ -237,7 +239,7 @@ class TicketActionExecutor implements DialogActionExecutor {
             return addWords(ticket, action.note(), context).then(Mono.empty());
         }
         boolean other = !action.category().isEmpty() && !action.category().equals(ticket.category());
-        return (action.note().isBlank() ? Mono.empty() : ticketCorrections.correctText(ticket.number(), action.note()))
+        return (action.note().isBlank() ? Mono.empty() : ticketCorrections.correctText(ticket.number(), words(ticket, action.note(), context)))
                 .then(
                         other
                                 ? ticketCorrections.recategorizeByReporter(
@@ -253,7 +255,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                     TicketAction action = ticket.status().isOpen() ? TicketAction.URGE : TicketAction.ADD;
                     TicketCommand command =
                             command(ticket, action, complaint.note(), context).because(ChangeReason.COMPLAINT);
-                    return ticket.allows(action) ? ticketService.change(ticket.number(), command) : Mono.just(ticket);
+                    return ticket.allows(action) ? change(ticket, command, context) : Mono.just(ticket);
                 })
                 .delayUntil(ticket -> complaints.mark(ticket.id()))
                 .map(ticket -> scriptVariables(ticket, context))
@@ -303,7 +305,8 @@ class TicketActionExecutor implements DialogActionExecutor {
                         .zipWhen(
                                 values -> phoneQuestion.isDue(opened),
                                 (values, due) -> with(values, "ticket.needs_phone", String.valueOf(due)))
-                        .flatMap(values -> takePictures(opened, context)
+                        .zipWith(Arrival.current().map(Arrival::hasRecentMedia).defaultIfEmpty(false), (values, sent) -> with(values, "ticket.has_picture", String.valueOf(sent)))
+.flatMap(values -> takePictures(opened, context)
                                 .map(moved -> with(values, NOTICE, "picture-moved"))
                                 .defaultIfEmpty(values)));
     }
@@ -411,7 +414,7 @@ class TicketActionExecutor implements DialogActionExecutor {
         return findReportedOrFollowed(number, context)
                 .flatMap(ticket -> attach(ticket, context)
                         .then(Mono.defer(
-                                () -> ticketService.change(ticket.number(), command(ticket, action, note, context))))
+                                () -> change(ticket, command(ticket, action, note, context), context)))
                         .map(changed -> with(scriptVariables(changed, context), "reopened", "true"))
                         .onErrorResume(
                                 IllegalTicketActionException.class,
@@ -485,8 +488,30 @@ class TicketActionExecutor implements DialogActionExecutor {
                 : Mono.empty();
     }
 
-    private static TicketCommand command(Ticket ticket, TicketAction action, String note, MessageContext context) {
-        return TicketCommand.of(action, actor(ticket, context), note)
+    private Mono<Ticket> keepWords(DialogAction.KeepWords keep, MessageContext context) {
+    String message = context.understood().text();
+    return findReportedOrFollowed(keep.ticket(), context)
+        .filter(ticket -> !ticket.summary().contains(message))
+        .delayUntil(ticket -> attach(ticket, context))
+        .flatMap(ticket -> addWords(ticket, message, context));
+}
+
+private Mono<Ticket> change(Ticket ticket, TicketCommand command, MessageContext context) {
+    return isStory(ticket, context) ? ticketCorrections.continueStory(ticket.number(), command) : ticketService.change(ticket.number(), command);
+}
+
+/** A story gets the whole message, although a command stands for only a part of it. */
+private static String words(Ticket ticket, String note, MessageContext context) {
+    String message = context.understood().text();
+    return isStory(ticket, context) && !note.isBlank() ? message : note;
+}
+
+private static boolean isStory(Ticket ticket, MessageContext context) {
+    return ticket.number().toString().equals(context.understood().story());
+}
+
+private static TicketCommand command(Ticket ticket, TicketAction action, String note, MessageContext context) {
+        return TicketCommand.of(action, actor(ticket, context), words(ticket, note, context))
                 .because(action == TicketAction.REOPEN ? ChangeReason.NOT_FIXED : null);
     }
 

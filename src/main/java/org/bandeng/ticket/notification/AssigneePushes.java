@@ -1,5 +1,6 @@
 package org.bandeng.ticket.notification;
 
+import org.bandeng.chinese.Excerpt;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,10 @@ class AssigneePushes {
     private static final Set<String> ALARMS =
             Set.of(OFFERED, UNASSIGNED, ALERTED, DETAILS, TODAY, NO_DANGER, ADDED, "work-urged", "work-relocated");
 
-    private final Outbox outbox;
+    /** A push must leave room for the deadline and the buttons. The ticket's page has the whole text. */
+static final int LONGEST_SUMMARY = 400;
+
+private final Outbox outbox;
     private final PublishedDialogs dialogs;
     private final TicketViewers viewers;
     private final PhoneContacts contacts;
@@ -141,7 +145,7 @@ class AssigneePushes {
         }
         facts.put("text", formatter.visit(ticket, dialogs.notices()));
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
-        facts.put("summary", ticket.summary());
+        facts.put("summary", Excerpt.of(ticket.summary(), LONGEST_SUMMARY));
         facts.put("time", formatter.timestamp(push.event.at()));
         facts.put("note", note(push));
         OutgoingMessage message = OutgoingMessage.ofEvent(

@@ -1,5 +1,6 @@
 package org.bandeng.ticket.notification;
 
+import org.bandeng.chinese.Excerpt;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffRepository;
@@ -33,7 +34,7 @@ public class MergeNotifications implements TicketListener {
                 Map.of(
                         "number", duplicate.number().toString(),
                         "place", duplicate.placeText(),
-                        "summary", duplicate.summary()));
+                        "summary", Excerpt.of(duplicate.summary(), AssigneePushes.LONGEST_SUMMARY)));
     }
 
     @Override

@@ -1,0 +1,74 @@
+package org.bandeng.interpreter.policy;
+
+import org.bandeng.dialog.Script;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.CorrectionCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.clause.Clause;
+import java.util.Optional;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import java.util.List;
+import java.util.ArrayList;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.KnownTicket;
+import java.util.stream.Stream;
+/** Keeps a story whole: a report has all the words of its messages, and each piece votes for its category. */
+record StoryRule(Turn turn, Clause said, Decision decision) {
+
+    StoryRule(Turn turn) {
+        this(turn, turn.said(), turn.decision());
+    }
+
+    Decision apply() {
+        Decision whole = decision.commands().stream().filter(StoryRule::takesWords).count() == 1 ? decision.map(this::withAllWords) : decision;
+        return ticket().flatMap(this::otherCategory)
+                .map(replace -> whole.withCommands(Stream.concat(whole.commands().stream(), Stream.of(replace)).toList()))
+                .orElse(whole);
+    }
+
+    /** Returns the ticket whose story the whole message goes on with. Once somebody has accepted it, its text stays as they have read it. */
+    Optional<KnownTicket> ticket() {
+        if (!(turn.subject() instanceof Subject.OfTicket about) || about.ours() || turn.isExact() || turn.withStaff()) {
+            return Optional.empty();
+        }
+        boolean otherMatter = decision instanceof Decision.Clarify || turn.startsReport()
+                || decision.has(EmergencyCommand.class, GeneralCommand.Feature.class, GeneralCommand.AnswerFeature.class, GeneralCommand.Work.class)
+                || (decision.has(GeneralCommand.Ask.class) && said.announcesMatter());
+        return Optional.of(about.ticket())
+                .filter(ticket -> !otherMatter && ticket.isOwn() && ticket.status() == KnownTicket.Status.DISPATCHED)
+                .filter(ticket -> decision.named().allMatch(ticket::equals));
+    }
+
+    /** Returns whether a command brings its part of the message to a report, a ticket or a feature. */
+    private static boolean takesWords(Command command) {
+        return command.is(DialogCommand.class, FollowUpCommand.class, GeneralCommand.Ask.class, GeneralCommand.Complain.class);
+    }
+
+    private Command withAllWords(Command command) {
+        if (command instanceof DialogCommand.Start start && turn.startsReport(start) && start.requests().size() == 1 && said.contains(start.request().text()) && !(decision instanceof Decision.Confirm)) {
+            return new DialogCommand.Start(start.request().withText(said.text()), start.replaces());
+        }
+        // A question that gets no answer adds itself to the report.
+        return command instanceof DialogCommand.AddDetail detail && !decision.has(GeneralCommand.AnswerQuestions.class)
+                ? new DialogCommand.AddDetail(detail.words().withText(said.text()))
+                : command;
+    }
+
+    /** A category that differs from the vote so far is somebody's choice, and stays. */
+    private Optional<Command> otherCategory(KnownTicket ticket) {
+        if (turn.isChosen() || turn.isAside() || !CommandPolicy.keepsWords(decision)) {
+            return Optional.empty();
+        }
+        List<String> pieces = new ArrayList<>(List.of(ticket.words()));
+        pieces.addAll(turn.situation().storyOf(ticket));
+        boolean voted = turn.reports().category(pieces).equals(ticket.script()) && !said.read(ticket.words()).isTaught();
+        boolean grievance = ticket.isEnquiry(turn.situation().scripts()) && !said.isQuestion() && said.isSureReport() && said.problem().filter(Clause.Problem::isConcrete).isPresent();
+        pieces.add(said.text());
+        return Optional.of(turn.reports().category(pieces))
+                .filter(category -> (voted || grievance) && !category.equals(ticket.script()))
+                .flatMap(turn.situation().scripts()::named).filter(Script::isConcrete)
+                .map(script -> new CorrectionCommand.ReplaceCategory(ticket, script.name(), script.title()));
+    }
+}

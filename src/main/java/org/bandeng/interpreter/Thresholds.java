@@ -15,10 +15,6 @@ public final class Thresholds {
     /** From this probability on, a reading counts as evidence for a rule. */
     public static final double LIKELY = 0.6;
 
-    /** What a language model's answer counts: enough to act on, but not enough to close a ticket or to skip a question. */
-    public static final double SECOND_OPINION = 0.65;
-
-    
 
     /** What it takes to ask whether an emergency is none, to record a good rating that names no score, or to use words that a feature is waiting for as a command. */
     public static final double SURE = 0.85;

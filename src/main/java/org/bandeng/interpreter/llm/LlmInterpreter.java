@@ -10,11 +10,8 @@ import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.command.Label;
-import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.reading.CommandBuilder;
 import org.bandeng.interpreter.reading.Interpretation;
@@ -105,14 +102,10 @@ final class LlmInterpreter implements ModelInterpreter {
     private static List<Interpretation> build(
             CommandAnswer answer, Situation situation, Message message, List<Interpretation> own) {
         CommandBuilder builder = new CommandBuilder(situation, message, answer.scripts());
-        double share = Thresholds.SECOND_OPINION / answer.readings().size();
+        double share = 1.0 / answer.readings().size();
         List<Interpretation> chosen = answer.readings().stream()
-                .flatMap(
-                        labels -> builder
-                                .build(
-                                        labels,
-                                        answer.readings().size() > 1 ? share : Math.max(share, agreement(labels, own)))
-                                .stream())
+                .flatMap(labels -> builder.build(labels, share).stream())
+                .map(reading -> reading.withChosen(true))
                 .toList();
         // Commands are built when they are read. A fault must show here, where the learned readings can stand in.
         chosen.forEach(reading -> reading.commands().forEach(Objects::requireNonNull));
@@ -120,30 +113,6 @@ final class LlmInterpreter implements ModelInterpreter {
             return chosen;
         }
         // If a feature finds nothing to do, the learned readings are next.
-        double rest = Math.max(
-                0, 1 - chosen.stream().mapToDouble(Interpretation::probability).sum());
-        return Stream.concat(
-                        chosen.stream(),
-                        own.stream()
-                                .map(each ->
-                                        new Interpretation(each.commands(), rest * each.probability(), each.labels())))
-                .toList();
-    }
-
-    /** Returns how probable the learned interpreter finds the same commands. Only that can make a reading sure. */
-    private static double agreement(List<Label> labels, List<Interpretation> own) {
-        List<String> meaning = meaning(labels);
-        return own.stream()
-                .filter(reading -> meaning(reading.labels()).equals(meaning))
-                .mapToDouble(Interpretation::probability)
-                .sum();
-    }
-
-    /** The two good ratings count as one. */
-    private static List<String> meaning(List<Label> labels) {
-        return labels.stream()
-                .map(label -> (label.verb() == Verb.RATE ? label.name().replace('4', '5') : label.name()) + " "
-                        + label.target())
-                .toList();
+        return Stream.concat(chosen.stream(), own.stream()).toList();
     }
 }

@@ -70,10 +70,7 @@ public final class CorrectedTurns {
                 .map(corrected -> Stream.concat(
                                 Stream.of(corrected),
                                 readings.stream()
-                                        .map(each -> new Interpretation(
-                                                each.commands(),
-                                                each.probability() * (1 - PROBABILITY),
-                                                each.labels())))
+                                        .map(each -> each.withProbability(each.probability() * (1 - PROBABILITY))))
                         .toList())
                 .orElse(readings);
     }

@@ -38,14 +38,12 @@ public record OutageOffer(Situation situation, Message message) {
     public Interpretation withReport(Interpretation reading) {
         return !answers(reading, true)
                 ? reading
-                : new Interpretation(
+                : reading.withCommands(
                         reading.commands().stream()
                                 .map(command -> isAnswer(command, true)
                                         ? report((GeneralCommand.AnswerFeature) command)
                                         : command)
-                                .toList(),
-                        reading.probability(),
-                        reading.labels());
+                                .toList());
     }
 
     /** Returns whether a reading takes the offer, or else whether it is an unclear answer to it. */

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An office lets a language model read every message. */
 @Tag(Tags.SLOW)
@@ -82,6 +84,25 @@ class LlmInterpreterIT {
         assertThat(MODEL.lastBody().path("model").asString()).isEqualTo("qwen-small");
         assertThat(MODEL.lastPrompt()).contains("message: \"<p1>铁疙瘩又罢工了，我叫<name1><phone1>\"");
         assertThat(MODEL.lastBody().toString()).doesNotContain("李桂芳", "13800138000", "6号楼", auntLi.openId());
+    }
+
+    @Test
+    void aChosenRequestFetchesAPerson() {
+        auntLi.reports("8号楼2单元楼道灯坏了");
+        MODEL.chooses("{'do':'RequestPerson'}");
+
+        assertThat(auntLi.says("跟你这个机器说不明白，叫你们管事的那个小王出来跟我讲"))
+                .contains(TestResident.of(program).says("转人工"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"property-mgmt, 2号楼2单元", "other, 4号楼1单元"})
+    void theChosenCategoryIsTheTickets(String category, String place) {
+        MODEL.chooses("{'do':'Start','script':'%s'}".formatted(category));
+
+        auntLi.says(place + "电梯按钮坏了半年，楼道垃圾也没人扫，钱倒是年年涨，账目从来不公开，请给个说法");
+
+        assertThat(new ResidentTickets(program, auntLi).each("category")).containsExactly(category);
     }
 
     @Test

@@ -98,6 +98,21 @@ class LlmInterpreterTest {
     }
 
     @Test
+    void theChoiceHasTheWholeProbability() {
+        assertThat(read(OfflineTurn.of(REPORTED, "整不利索俺这嘴"), "{'do':'Urge','target':'t1'}"))
+                .singleElement()
+                .extracting(Interpretation::probability, Interpretation::chosen)
+                .containsExactly(1.0, true);
+    }
+
+    @Test
+    void theLearnedReadingsFollowAFeature() {
+        OfflineTurn turn = OfflineTurn.of("{}", "3号楼2单元楼道灯坏了");
+
+        assertThat(read(turn, "{'do':'Feature:sign-in'}").stream().skip(1)).containsExactlyElementsOf(turn.learned());
+    }
+
+    @Test
     void aMessageIsCutWhereTheModelSays() {
         List<Command> commands = decide(REPORTED, "说错了是5号楼1单元，6号楼2单元电梯也停了", """
                 {'do':'Relocate','target':'t1','words':'说错了'},

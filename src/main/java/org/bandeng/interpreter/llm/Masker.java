@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bandeng.chinese.CharacterVariants;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.nlu.NameMask;
 import org.bandeng.nlu.privacy.IdentifyingText;
@@ -127,7 +128,7 @@ public final class Masker {
     private String maskKnownNames(String text) {
         return names.isEmpty()
                 ? text
-                : Pattern.compile(names.stream().map(Pattern::quote).collect(Collectors.joining("|")))
+                : Pattern.compile(names.stream().map(CharacterVariants::regex).collect(Collectors.joining("|")))
                         .matcher(text)
                         .replaceAll(name -> placeholder("name", name.group()));
     }

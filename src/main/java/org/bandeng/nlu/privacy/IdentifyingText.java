@@ -5,12 +5,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.Radicals;
+import org.bandeng.chinese.TraditionalCharacters;
 
 /** Finds what could identify a person or a home: {@link PersonalData}, addresses, accounts and long numbers. */
 public final class IdentifyingText {
 
-    private static final String NUMERAL = "(?:[0-9]{1,4}|[一二两三四五六七八九十]{1,3}|[A-Za-z][0-9]{0,2})";
-    private static final String SPOKEN_ROOM = "[一二两三四五六七八九十幺]{1,3}[零〇][一二三四五六七八九幺]";
+    private static final String NUMERAL = "(?:[0-9]{1,4}|[一二两三四五六七八九十壹贰叁肆伍陆柒捌玖拾⑩-⑳]{1,3}|[A-Za-z][0-9]{0,2})";
+    private static final String SPOKEN_ROOM = "[一二两三四五六七八九十幺壹贰叁肆伍陆柒捌玖拾]{1,3}[零〇○][一二三四五六七八九幺壹贰叁肆伍陆柒捌玖]";
     private static final String ROOM = "(?:[0-9]{3,4}(?![0-9元块年米个人户])|" + SPOKEN_ROOM + ")(?:室|号?房间?)?";
 
     /** 一栋楼 and 一座桥 count things. */
@@ -43,18 +45,25 @@ public final class IdentifyingText {
 
     /** Returns the pieces in text order. Names are found only in the first 600 characters. */
     public static List<Span> find(String text) {
-        String narrow = PersonalData.toHalfWidth(text);
+        String plain = inUsualSpelling(text);
         List<Span> spans = new ArrayList<>();
-        PersonalData.find(text)
+        PersonalData.find(plain)
                 .forEach(found ->
                         spans.add(new Span(found.kind().name().toLowerCase(Locale.ROOT), found.from(), found.to())));
-        StringBuilder rest = new StringBuilder(narrow);
+        StringBuilder rest = new StringBuilder(plain);
         spans.forEach(span -> blank(rest, span));
         add("account", ACCOUNT, rest, spans);
         add("address", ADDRESS, rest, spans);
         add("number", NUMBER, rest, spans);
         spans.sort(Comparator.comparingInt(Span::from));
         return List.copyOf(spans);
+    }
+
+    /** Keeps every character's position, so that the spans fit the text as it was written. */
+    private static String inUsualSpelling(String text) {
+        StringBuilder plain = new StringBuilder(text.length());
+        text.chars().forEach(sign -> plain.append(Radicals.normalize(Character.toString(sign)).charAt(0)));
+        return TraditionalCharacters.simplify(PersonalData.toHalfWidth(plain.toString()));
     }
 
     private static void add(String kind, Pattern pattern, StringBuilder rest, List<Span> spans) {

@@ -18,6 +18,14 @@ class MaskerTest {
             不是3号楼，是5号楼，3号楼没事 | 不是<p1>，是<p2>，<p1>没事
             我住3-2-501 | 我住<p1>
             ３号楼５０１室 | <p1>
+            九號樓一單元的燈壞了 | <p1>的燈壞了
+            👍３棟２單元５０１漏水 | 👍<p1>漏水
+            玖號樓貳單元伍零壹漏水 | <p1>漏水
+            ⑫号楼②单元漏水 | <p1>漏水
+            ⼋号楼⼆单元漏水 | <p1>漏水
+            我叫張國華，電話１３８００１３８０００ | 我叫<name1>，電話<phone1>
+            滬Ａ１２３４５堵在東門 | <plate1>堵在東門
+            我的微信號xiaoli | 我的微信號<account1>
             5楼502家的狗 | <p1>家的狗
             我是501的 | 我是<number1>的
             建设路18号门口 | 建设路<p1>
@@ -56,6 +64,12 @@ class MaskerTest {
     void aStoredNameIsMaskedUnlessItIsASurname() {
         assertThat(new Masker("小满").mask("小满家的灯坏了")).isEqualTo("<name1>家的灯坏了");
         assertThat(new Masker("马").mask("马桶堵了")).isEqualTo("马桶堵了");
+    }
+
+    @Test
+    void aStoredNameIsMaskedInEitherScript() {
+        assertThat(new Masker("小满").mask("小滿家的燈壞了")).isEqualTo("<name1>家的燈壞了");
+        assertThat(new Masker("小滿").mask("小满家的灯坏了")).isEqualTo("<name1>家的灯坏了");
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.notification.ChatQuestion;
@@ -37,6 +38,7 @@ final class CommandPrompt {
 
     private static final int MESSAGE_LENGTH = 600;
     private static final int EXCERPT_LENGTH = 80;
+    private static final int STORY_LENGTH = 400;
     private static final int SCRIPT_EXAMPLES = 3;
     private static final int MAX_COMMANDS = 3;
 
@@ -60,10 +62,10 @@ final class CommandPrompt {
         }
     }
 
-    ChatRequest request(String message, TurnExamples examples) {
+    ChatRequest request(Message message, TurnExamples examples) {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < choices.tickets().size(); i++) {
-            lines.add("ticket t" + (i + 1) + ": " + describe(choices.tickets().get(i)));
+            lines.add("ticket t" + (i + 1) + ": " + describe(choices.tickets().get(i), message));
         }
         for (int i = 0; i < situation.questions().size(); i++) {
             lines.add("question q" + (i + 1) + ": "
@@ -75,7 +77,7 @@ final class CommandPrompt {
         if (lines.isEmpty()) {
             lines.add("no ticket, no open question");
         }
-        String masked = cut(masker.mask(message), MESSAGE_LENGTH);
+        String masked = cut(masker.mask(message.text()), MESSAGE_LENGTH);
         lines.addAll(allowed());
         lines.add("message: " + quote(masked));
         lines.add("similar:");
@@ -104,11 +106,12 @@ final class CommandPrompt {
                 .formatted(script.name(), script.title(), new Masker().mask(cues.collect(Collectors.joining(" / "))));
     }
 
-    private String describe(KnownTicket ticket) {
+    private String describe(KnownTicket ticket, Message message) {
         boolean secret = situation.isScript(ticket.script(), ModelGuard::isSensitive);
         return join(
                 secret ? "(withheld)" : ticket.script(),
                 secret || !ticket.isOwn() ? "" : excerpt(ticket.words()),
+                secret ? "" : story(ticket, message),
                 secret || ticket.place().isEmpty() ? "" : "at " + masker.maskPlace(ticket.place()),
                 ticket.isOwn() ? "" : "a neighbour's, followed",
                 ticket.status().name().toLowerCase(Locale.ROOT),
@@ -116,6 +119,14 @@ final class CommandPrompt {
                 ticket.rated() ? "just rated" : "",
                 ticket.listed() == 0 ? "" : "just listed as number " + ticket.listed(),
                 "last talked about " + age(ticket.told()));
+    }
+
+    private String story(KnownTicket ticket, Message message) {
+        String story = situation.storyOf(ticket).stream()
+                .filter(piece -> !ModelGuard.withholdsEarlier(situation, message, piece))
+                .map(piece -> masker.mask(message.reader().mask(piece)))
+                .collect(Collectors.joining(" / "));
+        return story.isEmpty() ? "" : "went on " + quote(cut(story, STORY_LENGTH));
     }
 
     private String describe(OpenQuestion question) {

@@ -85,7 +85,7 @@ final class LlmInterpreter implements ModelInterpreter {
         Masker masker = new Masker(senderName);
         CommandPrompt prompt = new CommandPrompt(situation, choices, masker);
         return Optional.of(new Inquiry(
-                masker.throughout(() -> prompt.request(message.text(), examples.get())),
+                masker.throughout(() -> prompt.request(message, examples.get())),
                 json -> CommandAnswer.read(json, message.text(), choices, masker)
                         .map(answer -> build(answer, situation, message, own))));
     }

@@ -14,6 +14,7 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.LearnedInterpreter;
 
 /** Decides which messages no language model gets, neither to interpret nor to answer. */
 public final class ModelGuard {
@@ -37,6 +38,15 @@ public final class ModelGuard {
         return withholds(situation, decision.commands())
                 || (decision instanceof Decision.Confirm confirm
                         && confirm.question().kind() == Confirmation.Kind.DANGER);
+    }
+
+    /** Returns whether the words of an earlier message stay on the server, as they would if they were sent now. */
+    static boolean withholdsEarlier(Situation situation, Message present, String words) {
+        Message earlier = Message.read(present.reader(), words, "", situation.scripts(), situation.dialog());
+        return withholds(situation, earlier)
+                || LearnedInterpreter.shipped().read(situation, earlier).stream()
+                        .limit(1)
+                        .anyMatch(best -> withholds(situation, best.commands()));
     }
 
     /** Returns whether a script's reports are confidential, or may be emergencies. */

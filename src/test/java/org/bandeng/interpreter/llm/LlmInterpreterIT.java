@@ -171,6 +171,18 @@ class LlmInterpreterIT {
     }
 
     @Test
+    void wordsToStaffStayOutOfTheStory() {
+        auntLi.reports("7号楼2单元楼道灯坏了");
+        auntLi.says("转人工");
+        auntLi.says("我跟儿媳妇正闹别扭");
+        auntLi.says("退出人工");
+
+        auntLi.says(MUMBLED);
+
+        assertThat(MODEL.lastPrompt()).contains(MUMBLED).doesNotContain("闹别扭");
+    }
+
+    @Test
     void anEmergencyDoesNotWaitForTheModel() {
         MODEL.chooses("{'do':'Start:chat'}");
 

@@ -209,11 +209,32 @@ class LlmInterpreterTest {
     }
 
     @Test
+    void theStoryIsSentMasked() {
+        read(OfflineTurn.of(REPORTED, "灯什么时候修").after("1013", "幸福里就这儿黑", "我叫李桂芳13800138000"), "");
+
+        assertThat(requests.get(0).user()).contains("楼道灯坏了\"; went on \"<p2>就这儿黑 / 我叫<name1><phone1>\"");
+    }
+
+    @Test
+    void aLongStoryIsCut() {
+        read(OfflineTurn.of(REPORTED, "灯什么时候修").after("1013", "黑了好久。".repeat(100)), "");
+
+        assertThat(requests.get(0).user()).contains("went on \"" + "黑了好久。".repeat(80) + "…\"");
+    }
+
+    @Test
+    void withheldWordsStayOutOfTheStory() {
+        read(OfflineTurn.of(REPORTED, "灯什么时候修").after("1013", "万一漏电触电爆炸，后果不堪设想", "灯泡买好了"), "");
+
+        assertThat(requests.get(0).user()).contains("went on \"灯泡买好了\"");
+    }
+
+    @Test
     void anEarlierEmergencyIsNotDescribed() {
         String earlier = "{'ref':'1002','script':'emergency','words':'我吃了安眠药','told':'3d'}";
-        read(OfflineTurn.of("{'tickets':[%s,%s]}".formatted(LAMP, earlier), "灯什么时候修"), "");
+        read(OfflineTurn.of("{'tickets':[%s,%s]}".formatted(LAMP, earlier), "灯什么时候修").after("1002", "药是上周开的"), "");
 
-        assertThat(requests.get(0).user()).contains("t2: (withheld)").doesNotContain("安眠药");
+        assertThat(requests.get(0).user()).contains("t2: (withheld)").doesNotContain("安眠药", "上周开的");
     }
 
     @Test

@@ -60,6 +60,22 @@ record OfflineTurn(Situation situation, Message message) {
         return new LlmInterpreter(model, () -> settings, () -> examples);
     }
 
+    /** Returns the turn after the sender has gone on about a ticket. */
+    OfflineTurn after(String ticket, String... story) {
+        return new OfflineTurn(
+                new Situation(
+                        situation.scripts(),
+                        situation.texts(),
+                        situation.sender(),
+                        situation.dialog(),
+                        situation.questions(),
+                        situation.tickets(),
+                        situation.emergency(),
+                        situation.asked(),
+                        new Situation.Latest(ticket, null, false, Duration.ofMinutes(1), "", List.of(story))),
+                message);
+    }
+
     List<Interpretation> read(LlmInterpreter interpreter) {
         return interpreter.interpret(situation, message, "").block();
     }

@@ -19,6 +19,8 @@ final class Choices {
     /** It leads only to the question whether somebody is in danger. */
     private static final Label ALARM = new Label(Verb.RAISE_ALARM, "", "", "");
 
+    private static final Label ASIDE = new Label(Verb.UNCLEAR, "aside", "", "");
+
     private final Situation situation;
     private final List<KnownTicket> tickets;
     private final List<Label> labels;
@@ -31,12 +33,13 @@ final class Choices {
                         .thenComparing(ticket -> -ticket.number().length())
                         .thenComparing(KnownTicket::number, Comparator.reverseOrder()))
                 .toList();
-        this.labels = ordered(learned.labeller().offered(situation, true));
-        this.parts = ordered(learned.labeller().offered(situation, false));
+        this.labels = ordered(learned.labeller().offered(situation, true), ALARM, ASIDE);
+        this.parts = ordered(learned.labeller().offered(situation, false), ALARM);
     }
 
-    private List<Label> ordered(List<Label> offered) {
-        return Stream.concat(offered.stream(), Stream.of(ALARM))
+    private List<Label> ordered(List<Label> offered, Label... further) {
+        return Stream.concat(offered.stream(), Stream.of(further))
+                .distinct()
                 .filter(label -> label.verb() != Verb.WORK)
                 .sorted(Comparator.comparing(Label::verb)
                         .thenComparing(Label::kind)

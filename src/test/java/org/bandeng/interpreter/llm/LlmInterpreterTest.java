@@ -113,6 +113,13 @@ class LlmInterpreterTest {
     }
 
     @Test
+    void theModelCanCallWordsAnAside() {
+        assertThat(read(OfflineTurn.of(REPORTED, "我孙子下周放假回来"), "{'do':'Unclear:aside'}"))
+                .singleElement()
+                .matches(reading -> reading.labels().get(0).isAside());
+    }
+
+    @Test
     void aMessageIsCutWhereTheModelSays() {
         List<Command> commands = decide(REPORTED, "说错了是5号楼1单元，6号楼2单元电梯也停了", """
                 {'do':'Relocate','target':'t1','words':'说错了'},

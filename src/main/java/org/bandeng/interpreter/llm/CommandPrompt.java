@@ -208,6 +208,7 @@ final class CommandPrompt {
                 .required("do", Map.of("enum", List.copyOf(targets.keySet())))
                 .optional("target", Map.of("enum", names))
                 .optional("script", Map.of("enum", scripts))
+                .optional("place", AnswerSchema.TEXT)
                 .optional("words", AnswerSchema.TEXT)
                 .build();
         return new AnswerSchema()

@@ -2,7 +2,6 @@ package org.bandeng.interpreter.llm;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -105,10 +104,12 @@ final class LlmInterpreter implements ModelInterpreter {
         double share = 1.0 / answer.readings().size();
         List<Interpretation> chosen = answer.readings().stream()
                 .flatMap(labels -> builder.build(labels, share).stream())
-                .map(reading -> reading.withChosen(true))
+                // This also builds the commands. A fault must show here, where the learned readings can stand in.
+                .map(reading -> reading.withChosen(true)
+                        .withCommands(reading.commands().stream()
+                                .map(command -> answer.located(command, message.reader()))
+                                .toList()))
                 .toList();
-        // Commands are built when they are read. A fault must show here, where the learned readings can stand in.
-        chosen.forEach(reading -> reading.commands().forEach(Objects::requireNonNull));
         if (chosen.isEmpty() || !chosen.get(0).mayDecline()) {
             return chosen;
         }

@@ -106,6 +106,13 @@ class LlmInterpreterIT {
     }
 
     @Test
+    void aReportIsFiledAtTheChosenPlace() {
+        MODEL.chooses("{'do':'Start','script':'water-power-gas-heating','place':'<p2>'}");
+
+        assertThat(auntLi.says("2号楼1单元101居民，发现401室的水表漏水")).contains("2号楼1单元401");
+    }
+
+    @Test
     void theModelCannotEndATicket() {
         auntLi.reports("8号楼1单元楼道灯坏了");
         MODEL.chooses("{'do':'Withdraw','target':'t1'}");

@@ -119,6 +119,25 @@ class LlmInterpreterTest {
                 .matches(reading -> reading.labels().get(0).isAside());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2号楼1单元101居民，发现401室的灯坏了 | <p2> | 2号楼1单元401
+            2号楼1单元101居民，发现401的灯坏了 | <number1> | 2号楼1单元401
+            2号楼1单元101居民，发现2单元的灯坏了 | p2 | 2号楼2单元
+            2号楼1单元101居民，发现幸福里5号楼后面的灯坏了 | <p2> | 5号楼
+            从3号楼2单元看过去，5号楼1单元的灯坏了 | <p2> | 5号楼1单元
+            从3号楼2单元看过去，5号楼1单元的灯坏了 | <p1> | 3号楼2单元
+            3号楼2单元的灯坏了 | <p9> | 3号楼2单元
+            3号楼2单元的灯坏了 | 5号楼1单元 | 3号楼2单元
+            """)
+    void theModelChoosesAmongTheNamedPlaces(String text, String chosen, String place) {
+        String answer = "{'do':'Start','script':'lighting','place':'%s'}".formatted(chosen);
+        var report = (DialogCommand.Start) decide("{}", text, answer).commands().get(0);
+
+        assertThat(report.request().place().isClear()).isTrue();
+        assertThat(report.request().place().one().name()).matches(".*" + place + "室?");
+    }
+
     @Test
     void aMessageIsCutWhereTheModelSays() {
         List<Command> commands = decide(REPORTED, "说错了是5号楼1单元，6号楼2单元电梯也停了", """

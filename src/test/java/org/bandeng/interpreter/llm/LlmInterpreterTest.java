@@ -71,7 +71,7 @@ class LlmInterpreterTest {
                 .flatMap(line -> ChatFormat.parse(line).required("commands").valueStream())
                 .toList();
 
-        assertThat(order).containsExactly("do", "target", "script", "words");
+        assertThat(order).containsExactly("do", "target", "script", "place", "words");
         assertThat(examples).isNotEmpty().allSatisfy(example -> assertThat(order)
                 .containsSubsequence(example.propertyNames()));
     }

@@ -117,6 +117,18 @@ class ServiceSetupIT {
     }
 
     @Test
+    void onlyANewConnectionStartsWithAlways() throws Exception {
+        assertThat(page().select("[name=always][checked]")).hasSize(1);
+
+        String connection = new ServiceConnection("QWEN", MODEL.url(), "", KEY, false).toJson();
+        program.bean(StoredSettings.class)
+                .save(Map.of(program.bean(HttpChatClient.class).setting(), connection))
+                .block();
+
+        assertThat(page().select("[name=always]:not([checked])")).hasSize(1);
+    }
+
+    @Test
     void theServersOwnSettingWins() {
         LlmProperties configured = FakeModel.settings("url=" + MODEL.url());
         Settings stored = name -> new ServiceConnection("QWEN", MODEL.url(), "", KEY, true).toJson();
@@ -137,6 +149,8 @@ class ServiceSetupIT {
             browser.fill("#llm [name=model]", "small");
             browser.click("#llm .stack button");
             browser.awaitWords("#llm", "保存了");
+            browser.click("#llm summary");
+            browser.awaitWords("#llm", "推荐");
             browser.photograph("service-setup-desktop");
             assertThat(browser.resize(Browser.PHONE).overflow()).isZero();
             assertThat(browser.seriousViolations()).isEmpty();

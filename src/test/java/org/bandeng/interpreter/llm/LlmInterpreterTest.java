@@ -138,6 +138,15 @@ class LlmInterpreterTest {
         assertThat(report.request().place().one().name()).matches(".*" + place + "室?");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"property-mgmt", "other"})
+    void theChosenCategoryOutweighsAKeyword(String category) {
+        OfflineTurn turn = OfflineTurn.of("{}", "4号楼1单元电梯按钮坏了半年，钱倒是年年涨，账目从来不公开");
+        Interpretation reading = read(turn, "{'do':'Start','script':'%s'}".formatted(category)).get(0);
+
+        assertThat(((DialogCommand.Start) reading.commands().get(0)).script()).isEqualTo(category);
+    }
+
     @Test
     void aMessageIsCutWhereTheModelSays() {
         List<Command> commands = decide(REPORTED, "说错了是5号楼1单元，6号楼2单元电梯也停了", """

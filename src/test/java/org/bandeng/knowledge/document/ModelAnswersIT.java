@@ -299,6 +299,17 @@ class ModelAnswersIT {
     }
 
     @Test
+    void traditionalCharactersAreMaskedForStaffsRequests() throws Exception {
+        auntLi.reports("九號樓一單元５０１我家馬桶堵了，我叫張國華");
+
+        suggestion("draft");
+        suggestion("summary");
+
+        assertThat(List.of(sent(DRAFT).toString(), sent(SUMMARY).toString()))
+                .allSatisfy(request -> assertThat(request).contains("馬桶").doesNotContain("九號樓", "５０１", "張國華"));
+    }
+
+    @Test
     void aSummaryHasATitleOrSaysThatItFailed() throws Exception {
         auntLi.reports("3号楼2单元501我家马桶堵了");
         assertThat(suggestion("summary").text()).contains("没有给出结果");

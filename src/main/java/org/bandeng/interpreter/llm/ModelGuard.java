@@ -74,8 +74,8 @@ public final class ModelGuard {
                 || message.analyses().dangerSign(message.text()).isPresent();
     }
 
-    /** Free text that a feature waits for may be confidential. */
-    private static boolean isPrivate(Situation situation) {
+    /** Returns whether the sender may be writing in confidence. That includes free text that a feature waits for. */
+    public static boolean isPrivate(Situation situation) {
         return situation.sender().staff()
                 || situation.sender().withStaff()
                 || situation.askingScript().filter(ModelGuard::isSensitive).isPresent()

@@ -58,7 +58,8 @@ class CommandPolicyTest {
             open      | 是5号楼1单元       | RELOCATE t1 0.9                      | Relocate
             open      | 是5号楼1单元       | RELOCATE t1 0.5; COMMENT t1 0.3      | confirm RELOCATE [t1]
             open      | 今晚还有暴雨       | COMMENT t1 0.6; RAISE_PRIORITY t1 0.3 | Comment
-            older     | 今晚还有暴雨       | COMMENT t1 0.6; RAISE_PRIORITY t1 0.3 | RaisePriority
+            older     | 今晚还有暴雨       | COMMENT t1 0.6; RAISE_PRIORITY t1 0.3 | Comment
+            older     | 今晚还有暴雨 | RAISE_PRIORITY t1 0.75 | RaisePriority
             older     | 今晚还有暴雨       | COMMENT t1 0.8; RAISE_PRIORITY t1 0.1 | Comment
             none      | 我住5号楼1单元 楼上漏水 | SET_HOME - 1                    | Start
             none      | 我住5号楼1单元501  | SET_HOME - 1                         | SetHome

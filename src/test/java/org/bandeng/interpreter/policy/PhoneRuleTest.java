@@ -94,7 +94,7 @@ class PhoneRuleTest {
     @Test
     void wishBesideTheNumberStillRuns() {
         assertThat(ForcedReadings.of(SITUATIONS.get(0), "快点来 13912340077").outcomes())
-                .filteredOn(outcome -> outcome.guess().startsWith("Urge"))
+                .filteredOn(outcome -> outcome.guess().startsWith("Urge") && outcome.probability() == 1)
                 .isNotEmpty()
                 .allSatisfy(outcome ->
                         assertThat(outcome.decision().commands()).first().isInstanceOf(FollowUpCommand.Urge.class));

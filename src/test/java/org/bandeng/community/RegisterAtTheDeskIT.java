@@ -85,7 +85,7 @@ class RegisterAtTheDeskIT extends EmptyOffice {
         push(owner, "尾号 321");
         asksToMove(ticket, "called=true");
 
-        assertThat(List.of("马上来", "不是我的车", "来不了", "不好意思，10分钟后到", "我在外地 让我儿子去挪", "挪好了", "已经挪走了"))
+        assertThat(List.of("马上来", "不是我的车", "来不了", "不好意思，10分钟后到", "我在外地 让我儿子去挪", "在医院呢，半小时后回", "挪好了", "已经挪走了"))
                 .allSatisfy(answer -> {
                     assertThat(owner.says(answer)).contains("谢谢您回话").doesNotContain("？");
                     assertThat(page(ticket).select("#car-owners").text()).contains("尾号 321 的车主回话：" + answer);

@@ -47,7 +47,7 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
 
     static Decision apply(Turn turn) {
         Decision decision = turn.decision();
-        List<AskedQuestion> questions = mayHoldMore(turn) && mayApply(decision, turn.situation()) && !turn.isAside() ? questionsIn(turn)
+        List<AskedQuestion> questions = mayHoldMore(turn) && mayApply(decision, turn.situation()) ? questionsIn(turn)
                 : List.of();
         QuestionRule rule = new QuestionRule(turn, turn.situation(), turn.said(), questions);
         // Once the ticket is known, its script answers or passes the words on.
@@ -59,7 +59,7 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
     private static List<AskedQuestion> questionsIn(Turn turn) {
     QuestionReader reader = new QuestionReader(turn.situation(), turn.said());
     // What a language model has called a remark asks nothing.
-    return turn.isChosen() && turn.decision().all(Command::isNote) ? List.of() : turn.isInStory() ? reader.inStory() : reader.read();
+    return turn.isChosen() && (turn.isAside() || turn.decision().all(Command::isNote)) ? List.of() : turn.isInStory() ? reader.inStory() : reader.read();
 }
 
 /** Of exact words, only the answer that gives a place can say something besides. */

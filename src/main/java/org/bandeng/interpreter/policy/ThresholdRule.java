@@ -20,10 +20,10 @@ import org.bandeng.interpreter.reading.ScheduleBuilder;
 /** The one fallback: the words of an unsure command go to their subject. Without one, {@link UnknownWords} brings them to a person. */
 record ThresholdRule(Turn turn, Readings readings) {
 
-/** These only take the words down, so the fallback could do no less. */
+/** These only take the words down, so the fallback could do no less. A withdrawn ticket takes none, so restoring it is asked about. */
 private static final Class<?>[] TAKING_DOWN = {
     DialogCommand.Answer.class, DialogCommand.Correct.class, DialogCommand.AddDetail.class, DialogCommand.Skip.class, DialogCommand.RepeatQuestion.class,
-    FollowUpCommand.Comment.class, EmergencyCommand.UpdateEmergency.class,
+    FollowUpCommand.Comment.class, FollowUpCommand.Restore.class, EmergencyCommand.UpdateEmergency.class,
     GeneralCommand.AnswerFeature.class, GeneralCommand.AskAgain.class, GeneralCommand.Deny.class, GeneralCommand.Inform.class,
     GeneralCommand.Complain.class, GeneralCommand.Unclear.class, GeneralCommand.MessageToStaff.class, GeneralCommand.SetContact.class
 };
@@ -91,7 +91,7 @@ if (command instanceof FollowUpCommand.NotFixed fault && !fault.ticket().isOpen(
     }
 
     private Command ifProbableRemark(Command command) {
-        if (command instanceof FollowUpCommand.Rate rate && isProbable(rate)) {
+        if (command instanceof FollowUpCommand.Rate rate ) {
             // A low rating reopens the ticket, so it needs its number.
             return rate.stated()
                             || isSure(FollowUpCommand.Rate.class,

@@ -140,7 +140,7 @@ private Optional<Match> listed(Clause report) {
     /** A bare 没有 answers our question. Read after the report of a tap, it would say that there is no water. */
     private Optional<Match> newsOf(KnownTicket ticket) {
         Clause words = wordsAbout(ticket);
-        return words.isRefusal() || turn.readings().labelled(Label::isAside).total() >= Thresholds.IN_STORY ? Optional.empty() : news(ticket.words(), words);
+        return words.isRefusal()  ? Optional.empty() : news(ticket.words(), words);
     }
 
     /** Of a message with several matters, only the part about the ticket counts. What a new report says has its ticket already. */

@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
@@ -38,6 +40,13 @@ public final class ExampleUnderstanding implements Understanding {
 
     /** The most characters analysed, which limits the cost of a message. The request comes first; the rest is detail. */
     private static final int MAX_LENGTH = 300;
+
+    /** The place may come late, so it is looked for passage by passage. A cut at a mark leaves an address whole. */
+    private static final Pattern PASSAGE =
+            Pattern.compile("(?s).{1,%1$d}\\z|.{200,%1$d}[。！？；\\n]|.{200,%1$d}[，, ]|.{%1$d}".formatted(MAX_LENGTH));
+
+    /** They cover WeChat's longest text of about 2,000 characters. */
+    private static final int MAX_PASSAGES = 10;
 
     /** Matches an opening clause about a solved problem: 灯是修好了 可是包装盒丢在楼道 is not about the lamp. */
     private static final TextPattern SETTLED =
@@ -256,12 +265,25 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public PlaceReading place(String words, PlaceDirectory directory, @Nullable Place within) {
+        Matcher passage = PASSAGE.matcher(analyses().names().unmask(words));
+        PlaceReading found = placeInPassage(passage.find() ? passage.group() : "", directory, within);
+        for (int i = 1; i < MAX_PASSAGES && isAtMostEstate(found) && passage.find(); i++) {
+            Place context = found.places().size() == 1 ? found.places().get(0) : within;
+            PlaceReading later = placeInPassage(passage.group(), directory, context);
+            if (!later.places().isEmpty() && (!found.named() || !isAtMostEstate(later))) {
+                found = later;
+            }
+        }
+        return found;
+    }
+
+    private static boolean isAtMostEstate(PlaceReading reading) {
+        return !reading.named() || reading.places().stream().anyMatch(place -> place.kind() == Place.Kind.COMPOUND);
+    }
+
+    private PlaceReading placeInPassage(String words, PlaceDirectory directory, @Nullable Place within) {
         PlaceReader reader = placeReader(directory);
-        String text = analyses()
-                .once(
-                        reader,
-                        words,
-                        () -> reader.normalize(truncate(analyses().names().unmask(words))));
+        String text = analyses().once(reader, words, () -> reader.normalize(words));
         Object input = within == null ? text : List.of(text, within.id());
         return analyses().once(directory, input, () -> reader.resolve(text, within));
     }

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.chinese.TextPattern;
 
-/** Keeps the complainant's flat out of the place of a noise report. Otherwise staff would knock at her door. */
+/** Keeps the complainant's flat out of the place of a noise, or of a fault in another flat. Otherwise staff would knock at her door. */
 final class NoiseSource {
 
     private static final TextPattern NOISE =
@@ -46,6 +46,16 @@ final class NoiseSource {
     private static final TextPattern NEXT_DOOR =
             TextPattern.compile("(?:楼[上下]|头顶上?|正?[上下][方面头]|隔壁|对门)的?那[家户]|[0-9]{3}室?的?(?:隔壁|对门)(?![都也])");
 
+    /** An introduction ends with the address. In 我家302漏水, the trouble is there. */
+    private static final Pattern END_OF_INTRODUCTION =
+            Pattern.compile("室?(?:(" + SideAddress.RESIDENT_WORDS + ")|的?(?:[,。;! ]|" + SideAddress.NOTICES + "))");
+
+    /** What stands between the introduction and another flat, if the trouble is the writer's own or that flat only a contact. */
+    private static final TextPattern OWN_TROUBLE = TextPattern.compile("[我俺]们?家|厨房|卫生间|厕所|卧室|客厅|天花板|钥匙|电话|(?:[问找和跟了费][过了]?|联系|[a-z])$");
+
+    /** Damage that a neighbour has done to 我家 is repaired there. */
+    private static final Pattern FAULT_THERE = Pattern.compile("[室家的]{0,2}+(?![^,。 ]*[我俺]们?家|[^,。 ]{0,4}(?:[也说]|没事|没人|正常|有[水电气][,。 ]))\\p{IsHan}{2}");
+
     private NoiseSource() {}
 
     /** Replaces the resident's own floor and room with those of the source, which are empty if she does not name them. */
@@ -55,12 +65,32 @@ final class NoiseSource {
             return parts.withFloorAndRoom("", other.group(1));
         }
         if (!isNoiseFromElsewhere(text)) {
-            return parts;
+            return flatAfterIntroduction(text).map(room -> parts.withFloorAndRoom("", room)).orElse(parts);
         }
         List<MatchResult> doors = DOOR.matcher(text).results().toList();
         List<MatchResult> sources =
                 doors.stream().filter(door -> !isOwn(door, text)).toList();
         return sources.size() == doors.size() ? parts : parts.withFloorAndRoom(first(sources, 2), first(sources, 1));
+    }
+
+    /** Finds the flat of any trouble that somebody reports after giving their own: 101居民，发现401室的水表漏水. */
+    private static Optional<String> flatAfterIntroduction(String text) {
+        List<MatchResult> rooms = DOOR.matcher(text).results().filter(door -> door.group(1) != null && !door.group(1).endsWith("00")).toList();
+        if (rooms.size() < 2 || !isIntroduction(rooms.get(0), text)) {
+            return Optional.empty();
+        }
+        String gap = text.substring(rooms.get(0).end(), rooms.get(1).start());
+        return Optional.of(rooms.get(1))
+                .filter(room -> !REPAIR.occursIn(gap) && !FITTINGS.occursIn(gap) && !OWN_TROUBLE.occursIn(gap))
+                .filter(room -> FAULT_THERE.matcher(text.substring(room.end())).lookingAt())
+                .map(MatchResult::group);
+    }
+
+    private static boolean isIntroduction(MatchResult room, String text) {
+        String before = text.substring(0, room.start());
+        Matcher end = END_OF_INTRODUCTION.matcher(text.substring(room.end()));
+        return end.lookingAt() && !REPAIR.occursIn(before)
+                && (OWN_BEFORE.occursIn(before) || (end.group(1) != null && !SOURCE_BEFORE.occursIn(before)));
     }
 
     private static boolean isNoiseFromElsewhere(String text) {
@@ -72,6 +102,7 @@ final class NoiseSource {
     private static boolean isOwn(MatchResult door, String text) {
         String before = text.substring(0, door.start());
         return OWN_BEFORE.occursIn(before)
+                || (isIntroduction(door, text) && flatAfterIntroduction(text).isPresent())
                 || (OWN_AFTER.matcher(text.substring(door.end())).lookingAt() && !SOURCE_BEFORE.occursIn(before));
     }
 

@@ -12,8 +12,13 @@ final class SideAddress {
 
     private static final Pattern SPEAKER = Pattern.compile("(?:" + SPEAKER_WORDS + "|路过|经过|作为|我刚?从|^住在?) ?$");
 
-    private static final String NOTICES = "看[到见着]|[听闻][到见]|发现|望见|瞧见|反映|投诉|举报";
+    static final String NOTICES = "看[到见着]|[听闻][到见]|发现|望见|瞧见|反映|投诉|举报";
     private static final Pattern NOTICING = Pattern.compile(NOTICES);
+
+    /** Makes the address before it the writer's, even without 我是: 101居民，发现…. */
+    static final String RESIDENT_WORDS = "的?(?:一[名位个])?(?:居民|业主|住户|租户)(?=[,。;:! ]|" + NOTICES + ")";
+
+    private static final Pattern RESIDENT = Pattern.compile(RESIDENT_WORDS);
 
     /** What may follow the speaker's address in a clause that reports no trouble there. */
     private static final String INTRODUCTION =
@@ -74,7 +79,11 @@ final class SideAddress {
         // Somebody in the garage usually reports the garage, and names a building to say which part.
         boolean turns = TURN.matcher(gap).matches()
                 && (!side.isSpot() || NOTICING.matcher(gap).find());
-        return (side.follows(SPEAKER) && turns) || leadsTo(side, gap, trouble);
+        return (isSpeakers(side) && turns) || leadsTo(side, gap, trouble);
+    }
+
+    private static boolean isSpeakers(Mention mention) {
+        return mention.follows(SPEAKER) || (mention.precedes(RESIDENT) && !NOTICING.matcher(mention.before()).find());
     }
 
     private static boolean leadsTo(Mention side, String gap, Mention trouble) {

@@ -37,6 +37,9 @@ public final class AnswerPatterns {
     /** Counts only together with a subject: 充电桩坏了 names what is broken, 设施坏了 does not. */
     private static final TextPattern BROKEN = TextPattern.compile("坏了|故障");
 
+    /** The subject is the problem itself if somebody is doing it, or if it should not be there at all: 有人摆摊, 路面积水. */
+    private static final TextPattern DEED = TextPattern.compile("有人(?!管|吗|在吗|$)|飞线|乱[停堆搭]|.积水|有个?(?:坑|违建)");
+
     /** Words that describe a problem by themselves, such as 停水了. */
     private static final TextPattern TROUBLE =
             TextPattern.compile("停[水电气暖了运]|[漏堵断掉破裂响脏臭占挡卡黑灭塌倒翻冒滴淹短]|没[有人水电气]|跳闸|不[亮热通开关动来走]");
@@ -128,7 +131,7 @@ public final class AnswerPatterns {
         for (String about : script.head().about()) {
             rest = rest.replace(normalize(about), "");
         }
-        if (!rest.equals(said) && BROKEN.occursIn(said)) {
+        if (!rest.equals(said) && (BROKEN.occursIn(said) || DEED.occursIn(said))) {
             return false;
         }
         return !TROUBLE.occursIn(FILLER_PHRASES.replaceAll(normalize(words), ""))

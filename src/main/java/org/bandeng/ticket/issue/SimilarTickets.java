@@ -51,6 +51,14 @@ public class SimilarTickets {
     private static final Pattern INDOORS =
             Pattern.compile("我家(?![门楼这那])|家里|屋里|马桶|厨房|卫生间|卧室|客厅|单元[0-9]{3,4}+(?!室?(?:门|的?楼道))");
 
+    /** 我家没电了 may be the first word of an outage. One fitting or one room without supply is not. */
+    private static final Pattern ONE_FLAT = Pattern.compile("插[座孔排]|空开|空气开关|保险丝|热水器|花洒|(?:家里?|屋里)[^，,。 ]{0,4}跳闸"
+            + "|(?:厨房|卫生间|厕所|卧室?|客厅|阳台|房间|书房|马桶)[^，,。 都]{0,5}[没停断]有?[水电气]"
+            + "|(?:就|只有)[我俺]们?一?家|(?:邻居|别人?家|隔壁|对门)家?都?(?:有[水电气]|正常)");
+
+    private static final Pattern SHARED =
+            Pattern.compile("(?:[全整]个?(?:[栋幢楼]|单元|小区)|(?:邻居|隔壁|对门|楼道|电梯)家?也)[^，,。 就只]{0,4}[没停断黑]|(?:楼道|走廊|大厅|[车电]棚|[车地]库)[^，,。 ]{0,4}插座");
+
     private static final Read<Report, Open> NEARBY = new Read<>(Report.class, Open.class, """
             select t.number, t.words, t.summary, t.place_id = given.place as here from ticket t
             where t.category = given.category and t.place_id = any(given.places::bigint[]) and t.resident_id <> given.resident
@@ -96,6 +104,7 @@ public class SimilarTickets {
                                 clock.instant().minus(RECENT)))
                 .filter(open ->
                         spreads || !areDifferentFlats(words, open.words().words()))
+                .filter(open -> !isInOneFlat(words) && !isInOneFlat(open.words().words() + " " + open.words().summary()))
                 .filter(open -> !Subjects.differ(
                         subjects,
                         comparison.subjects(category, vectors.of(open.words()).text())))
@@ -127,6 +136,10 @@ public class SimilarTickets {
     /** Returns whether either problem is inside a flat. A plumber sent to 301 does not fix the toilet in 102. */
     private static boolean areDifferentFlats(String one, String other) {
         return INDOORS.matcher(one).find() || INDOORS.matcher(other).find();
+    }
+
+    private static boolean isInOneFlat(String words) {
+        return ONE_FLAT.matcher(words).find() && !SHARED.matcher(words).find();
     }
 
     private Optional<TicketNumber> nearest(List<Open> open, String words, double least, TextAnalyses analyses) {

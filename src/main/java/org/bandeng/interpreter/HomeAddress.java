@@ -23,6 +23,15 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
             "(?:楼|栋|幢|座)[^，,。]{0,3}(?:[东西南北]头|[东西南北前后外侧背]面|[东西南北][侧边]|墙角|后身|门前|下面|下边|底下|房檐|楼前|楼后|外墙|楼下|门口|旁边|边上|中间|当中|之间|对面|附近|背后|后头|前头|空地|跟前|[前后外]边|底商|门市|门面|商铺|垃圾[桶箱站]|(?<![电线管])路)|[号栋幢]楼下(?!水)|(?:号楼|[栋幢])(?:[前后旁](?![天来两几些半阵段])|.{0,3}(?:草[坪地]|绿化带|花坛|井盖))|地库|车库|车位|停车场|车棚|充电[棚桩站]"
                     + "|店|商铺|[餐饭茶]馆|棋牌室|麻将馆|超市|工地|[前后]院|路灯|草[坪地]|绿化带|[大小棵的]树");
 
+    /** Who is disturbed does not say where the cause is: 吵得整栋楼睡不着. */
+    private static final TextPattern WHOLE_BUILDING = TextPattern.compile(
+            "(?<!不是|得|影响)(?:[全整]一?[个座]?(?:[栋幢楼]|[0-9一二三四五六七八九十]{1,3}(?:号楼|[栋幢]))|(?:所有|[每各]个?)单元|[两三几]个单元都)"
+                    + "(?![道梯层]|楼?的?(?:[就只人]|业主|居民|都?能?[听闻]))");
+
+    private static final TextPattern IN_THE_OPEN = TextPattern.compile("乱停|违停|[有辆汽轿货]车.{0,2}[堵挡停占]|僵尸车|[外围]墙|路[面边]|井盖|花坛|摆摊|广场舞");
+
+    private static final TextPattern INDOORS = TextPattern.compile("楼[道梯里上]|电梯|单元|走廊|[门大]厅|[我俺]们?家|[家屋]里|[渗漏]");
+
     private static final TextPattern AT_HOME =
             TextPattern.compile("(?<!不是)[我咱俺]们?家|(?<![妈爸人居儿子友他她])家(?:里|门口)|我们楼|我们单元|我住的");
 
@@ -49,7 +58,7 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
      * one of the candidates contains their home.
      */
     static PlaceMatch match(String words, PlaceReading reading, @Nullable HomeAddress homeAddress) {
-        if (!isOutdoors(words)) {
+        if (!isOutdoors(words) && !(reading.places().size() == 1 && needsNoUnit(words))) {
             return matchUsingHome(words, reading, homeAddress);
         }
         // 3号楼后面 is not the flat of somebody who lives in 3号楼.
@@ -59,6 +68,12 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
 
     public static boolean isOutdoors(String words) {
         return OUTDOORS.occursIn(words);
+    }
+
+    /** Returns whether a problem concerns a whole building or lies outside it. */
+    public static boolean needsNoUnit(String words) {
+        return WHOLE_BUILDING.occursIn(words)
+                || ((isOutdoors(words) || IN_THE_OPEN.occursIn(words)) && !INDOORS.occursIn(words));
     }
 
     private static PlaceMatch matchUsingHome(String words, PlaceReading reading, @Nullable HomeAddress homeAddress) {

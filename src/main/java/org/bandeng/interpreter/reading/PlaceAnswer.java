@@ -67,7 +67,7 @@ public record PlaceAnswer(Situation situation, Message message, OpenQuestion.OfD
         return new PlaceMatch(
                 MessageReader.only(place, own.isEmpty() ? earlierDetail(place) : own)
                         .places(),
-                said.complete() || !place.equals(named),
+                said.complete() || !place.equals(named) || HomeAddress.needsNoUnit(asked.opening()),
                 true);
     }
 

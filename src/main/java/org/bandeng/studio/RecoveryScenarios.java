@@ -14,6 +14,7 @@ import org.bandeng.dialog.Question;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.slot.ChoiceSlot;
 import org.bandeng.dialog.slot.NumberSlot;
+import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.publishing.DialogRelease;
 
 /**
@@ -301,7 +302,7 @@ public final class RecoveryScenarios {
         private String disambiguates() {
             DialogSimulator.SimulatedTurn turned = simulator.say("3号楼");
             if (!isAskedAgain()) {
-                return "half a place was taken for a whole one: " + turned.replies();
+                return openingMessage(script).filter(HomeAddress::needsNoUnit).isPresent() ? "" : "half a place was taken for a whole one: " + turned.replies();
             }
             turned = simulator.say("2单元");
             return isAskedAgain() ? "the other half was not understood: " + turned.replies() : "";

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.bandeng.dialog.slot.PlaceSlot;
+import org.bandeng.dialog.slot.PlaceWords;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.SlotType;
 import org.bandeng.dialog.slot.TextSlot;
@@ -38,7 +39,7 @@ final class AnswerHandler {
         boolean saysMore = asksForPlace(script, top)
                 ? (place.isOne()
                         ? AnswerPatterns.saysMoreThan(words.text(), place.one().name())
-                        : !PlaceSlot.description(words.text()).equals(words.text()))
+                        : !PlaceSlot.description(script.opensOrdinaryTickets() ? PlaceWords.withoutStory(words.text()) : words.text()).equals(words.text()))
                 : DialogEngine.pendingQuestion(scripts, turn.result().state())
                                 .filter(question -> question.kind().type() == ValueType.FLAG)
                                 .isPresent()
@@ -85,12 +86,18 @@ final class AnswerHandler {
             turn.note(ask.question().slot() + " = ?", EngineResult.Note.MISSED);
         }
         turn.replaceAll(frame -> frame.equals(top) || turn.opensTicket(frame) ? withDetail(frame, words) : frame);
-        if (asksForPlace(script, top) && top.tries() > 0 && saysWhere(words)) {
-            // After one failed answer, any words that say where are the place.
+        if (asksForPlace(script, top) && isLastAttempt(script, top) && saysWhere(words)) {
             runner.run(words);
             return;
         }
-        turn.say(turn.phrase("detail-noted", Map.of()));
+        acknowledgeDetail(script, top);
+    }
+
+    private void acknowledgeDetail(Script script, DialogFrame top) {
+        // A report that goes on without its place gets a receipt instead.
+        if (!asksForPlace(script, top) || !script.opensOrdinaryTickets()) {
+            turn.say(turn.phrase("detail-noted", Map.of()));
+        }
         if (!asksForPlace(script, top)
                 && top.opening().text().chars().filter(sign -> sign == '，').count() < MAX_DETAILS) {
             runner.run(null);
@@ -100,7 +107,12 @@ final class AnswerHandler {
     }
 
     private static boolean saysWhere(Input.Words words) {
-        return words.analysis().place().named() || PlaceSlot.isSomewhere(words.text());
+        return words.analysis().place().named() || PlaceSlot.isSomewhere(words.text()) || PlaceSlot.spotIn(words).isPresent() || PlaceWords.isRoom(words.text());
+    }
+
+    /** The place of a report is asked for once, and that of an emergency or a home twice. */
+    private static boolean isLastAttempt(Script script, DialogFrame top) {
+        return script.opensOrdinaryTickets() || top.tries() > 0;
     }
 
     /** What is still unclear after the second question goes to staff as it is. */
@@ -115,8 +127,8 @@ final class AnswerHandler {
     /** Asks again after a message that answers nothing. The report is not lost if no answer ever comes. */
     void askAgain(Script script, DialogFrame top) {
         if (asksForPlace(script, top) && script.opensTicket()) {
-            // Nobody is asked for the place a third time. A place that comes later still reaches the ticket.
-            turn.replaceTop(top.tries() == 0 ? top.withFailedAttempt() : skipped(script, top));
+            // A place that comes later still reaches the ticket.
+            turn.replaceTop(isLastAttempt(script, top) ? skipped(script, top) : top.withFailedAttempt());
             runner.run(null);
             return;
         }
@@ -135,12 +147,12 @@ final class AnswerHandler {
         }
     }
 
-    /** Whoever cannot name the place is asked once more, in other words. */
+    /** A report goes on without the place that its writer cannot name. */
     void skip(Input.Words words, Script script, DialogFrame top) {
-        boolean askedTwice = asksForPlace(script, top)
-                && top.tries() > 0
+        boolean askedEnough = asksForPlace(script, top)
+                && isLastAttempt(script, top)
                 && (script.opensTicket() || partialPlace(script, top) != null);
-        if (top.at() < script.steps().size() && (isOptional(script, top) || askedTwice)) {
+        if (top.at() < script.steps().size() && (isOptional(script, top) || askedEnough)) {
             turn.note(script.nameOf(top.at()) + " = ∅", "不答");
             turn.replaceTop(skipped(script, top));
             runner.run(null);

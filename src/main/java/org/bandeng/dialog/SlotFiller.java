@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.dialog.slot.ImageSlot;
 import org.bandeng.dialog.slot.PlaceSlot;
+import org.bandeng.dialog.slot.PlaceWords;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.SlotType;
 import org.bandeng.dialog.slot.TextSlot;
@@ -32,7 +33,23 @@ record SlotFiller(ScriptRunner runner) {
         if (given instanceof Input.Picture picture && !(question.kind() instanceof ImageSlot)) {
             return keepPicture(picture, question);
         }
-        return handleMatch(question, given, parseAnswer(question, given));
+        SlotMatch match = parseAnswer(question, given);
+        return question.kind() instanceof PlaceSlot && runner.script().opensOrdinaryTickets()
+                ? handleMatch(question, given, asLastAnswer(question, given, match))
+                : handleMatch(question, given, match);
+    }
+
+    /** The place of a report is asked for once. Only the question for the unit or a choice may follow. */
+    private SlotMatch asLastAnswer(Question question, Input given, SlotMatch match) {
+        if (match instanceof SlotMatch.Partial partial && partial.wide() && given instanceof Input.Words words) {
+            return new SlotMatch.Filled(PlaceSlot.spotIn(words).orElse(partial.candidate().answer()), "话里提到");
+        }
+        boolean unknown = match instanceof SlotMatch.Filled filled ? filled.isVerbatim() : SlotMatch.NONE.equals(match);
+        return unknown && given instanceof Input.Words words
+                ? question.kind().parse(
+                        words.withText(PlaceWords.withoutStory(words.text())),
+                        DialogEngine.parseContext(runner.state().withFailedAttempt(), Optional.of(question)))
+                : match;
     }
 
     /** Leaves a slot empty that has no prompt and that the resident did not mention. */
@@ -91,6 +108,12 @@ record SlotFiller(ScriptRunner runner) {
      * address where the slot allows it. Returns empty if neither applies.
      */
     private Optional<Step.Flow> knownPlace(Question question, PlaceSlot kind) {
+        Optional<Answer> spot = PlaceSlot.spotIn(runner.state().opening());
+        if (spot.isPresent() && runner.script().opensOrdinaryTickets()) {
+            runner.turn().note(question.slot() + " = " + spot.get(), "话里提到");
+            runner.setAnswer(question.slot(), spot.get());
+            return Optional.of(runner.next());
+        }
         PlaceMatch match = runner.state().opening().analysis().place();
         if (!match.places().isEmpty() && !runner.hasAnswer(ScriptRunner.partialKey(question.slot()))) {
             return Optional.of(handleMatch(

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import org.bandeng.community.Place;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.dialog.slot.PlaceWords;
 import org.bandeng.nlu.place.PlaceReading;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +58,7 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
         if (place == null
                 || reading.places().size() > 1
                 || (reading.named() && reading.places().isEmpty())) {
-            return reader.place(words, context).outdoors();
+            return withKnownFloor(reading).orElseGet(() -> reader.place(words, context).outdoors());
         }
         if (reading.places().isEmpty()) {
             String detail = isIndoors(place) ? detailIn(words, reading) : bayIn(words, place);
@@ -68,6 +69,16 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
             return MessageReader.only(place, finer(reading.detail()));
         }
         return named.kind() == Place.Kind.COMPOUND ? reader.place(words, context) : movedTo(named, reading, words);
+    }
+
+    /** A report at 五楼 or 2单元 keeps that when the building follows. */
+    private Optional<PlaceMatch> withKnownFloor(PlaceReading reading) {
+        return reading.places().stream()
+                .filter(named -> !name.isEmpty() && reading.places().size() == 1 && isIndoors(named) && reading.detail().isEmpty())
+                .map(named -> reader.placeNear(named.fullName() + " " + name, named.id()))
+                .filter(match -> match.isOne() && match.one().name().startsWith(reading.places().get(0).fullName()))
+                .map(PlaceMatch::outdoors)
+                .findFirst();
     }
 
     private PlaceMatch movedTo(Place named, PlaceReading reading, String words) {
@@ -87,7 +98,7 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
     public boolean isRefinedBy(PlaceMatch match) {
         Place other = reader.placeWithId(match.one().value());
         if (place == null || other == null) {
-            return name.isEmpty();
+            return name.isEmpty() || (place == null && isIndoors(other) && PlaceWords.fitAnyBuilding(name));
         }
         String added = match.one().name().substring(other.fullName().length());
         return reader.directory().isWithin(/* place= */ other, /* outer= */ place)

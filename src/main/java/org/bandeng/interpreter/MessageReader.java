@@ -2,6 +2,7 @@ package org.bandeng.interpreter;
 
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.chinese.TextPattern;
@@ -15,6 +16,7 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.TimeMatch;
+import org.bandeng.dialog.slot.PlaceWords;
 import org.bandeng.nlu.Understanding;
 import org.bandeng.nlu.place.PlaceReading;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,9 @@ public record MessageReader(
     /** 全小区业主 are people, and 整个小区就我们楼 is one building. */
     private static final TextPattern EVERYWHERE =
             TextPattern.compile("(?:[全整]个?小区|每一?[栋幢]楼?|每个楼|所有楼栋)(?![楼的]?(?:业主|居民|住户|人)|[都也]?[就只])");
+
+    private static final TextPattern INTRODUCTION =
+            TextPattern.compile("^(?:.{0,4}好[，,！! ])?(?:(?:我|本人)家?[是住][^，,。 ]{0,20}(?:[0-9室楼栋幢]|单元)的?|[^，,。 诉报]{2,24}(?:居民|业主|住户|租户))[，,。 ]");
 
     /** Returns a reader whose messages share their analyses. It is meant for one turn. */
     public MessageReader forOneTurn() {
@@ -75,22 +80,46 @@ public record MessageReader(
             }
         }
         PlaceMatch match = HomeAddress.match(text, understanding.place(text, directory, context), home);
-        return (match.wide() || !match.named()) && EVERYWHERE.occursIn(text) ? wholeEstate(match, context) : match;
+        return (match.wide() || !match.named()) && EVERYWHERE.occursIn(text) ? wholeEstate(match, context) : spotAfterIntroduction(text, match).orElse(match);
+    }
+
+    /** The writer's address only says in which estate the spot is: 我是3号楼的业主，篮球场的灯坏了. */
+    private Optional<PlaceMatch> spotAfterIntroduction(String text, PlaceMatch match) {
+        Place address = match.isOne() ? placeWithId(match.one().value()) : null;
+        if (address == null || buildingOf(address).kind() != Place.Kind.BUILDING || !INTRODUCTION.occursIn(text)) {
+            return Optional.empty();
+        }
+        String report = INTRODUCTION.replaceAll(text, "");
+        return Optional.of(PlaceWords.spotIn(report))
+                .filter(spot -> !spot.isEmpty() && !PlaceWords.fitAnyBuilding(report) && !understanding.place(report, directory).named())
+                .map(spot -> only(directory.compoundOf(address), "（" + spot + "）"));
     }
 
     /** It is the estate that is named, or else the one that is being talked about, or the resident's. */
     private PlaceMatch wholeEstate(PlaceMatch named, @Nullable Place context) {
+        List<Candidate> places = named.named()
+                ? named.places()
+                : HomeAddress.match(new PlaceReading(estatesNear(context), "", "", "", true)).places();
+        return places.isEmpty() ? named : new PlaceMatch(places, places.size() == 1, true, true);
+    }
+
+    private List<Place> estatesNear(@Nullable Place context) {
         Place near = context != null ? context : home == null ? null : home.place();
-        List<Place> estates = near != null
+        return near != null
                 ? List.of(directory.compoundOf(near))
                 : directory.ofKind(Place.Kind.BUILDING).stream()
                         .map(directory::compoundOf)
                         .distinct()
                         .toList();
-        List<Candidate> places = named.named()
-                ? named.places()
-                : HomeAddress.match(new PlaceReading(estates, "", "", "", true)).places();
-        return places.isEmpty() ? named : new PlaceMatch(places, places.size() == 1, true, true);
+    }
+
+    /** Returns the estate that looks after a spot such as 篮球场: the resident's, or the only one. 万达广场 has none. */
+    public Optional<Place> estateOfSpot(String words) {
+        return Optional.of(words)
+                .filter(spot -> !PlaceWords.spotIn(spot).isEmpty() && !understanding.place(spot, directory).named())
+                .map(spot -> estatesNear(null))
+                .filter(estates -> estates.size() == 1)
+                .map(estates -> estates.get(0));
     }
 
     /** Returns the floor, room or bay that the words name at a place; empty if they name none. */

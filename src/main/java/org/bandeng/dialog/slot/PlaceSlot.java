@@ -22,7 +22,7 @@ import org.bandeng.dialog.YesNo;
  */
 public record PlaceSlot(boolean home) implements SlotType {
 
-    /** Nobody is asked for the place a third time. */
+    /** An emergency and a home address get a second question. The first answer for a report counts as the last. */
     private static final int TRIES = 2;
 
     /** A place before an admission: 南门那边 具体不太清楚. */
@@ -150,6 +150,17 @@ public record PlaceSlot(boolean home) implements SlotType {
         return coarse || moment.tries() + 1 >= TRIES || isSomewhere(described)
                 ? new SlotMatch.Filled(withDescription(moment.coarse(), described), "原话")
                 : SlotMatch.NONE;
+    }
+
+    /** Returns the spot of words that name no place of the directory, or only the estate. */
+    public static Optional<Answer> spotIn(Input.Words words) {
+        PlaceMatch match = words.place();
+        boolean inEstate = match.isOne() && match.wide();
+        return Optional.of(words.text())
+                .filter(text -> inEstate || match.places().isEmpty())
+                .map(text -> PlaceWords.spotIn(match.withoutEstateIn(text)))
+                .filter(spot -> !spot.isEmpty())
+                .map(spot -> withDescription(inEstate ? match.one().answer() : Answer.NOTHING, spot));
     }
 
     /** Returns the clauses that say where, or a few words that may be a name. A sentence is never stored as a place. */

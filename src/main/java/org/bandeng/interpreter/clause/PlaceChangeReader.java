@@ -10,9 +10,11 @@ import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Denials;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
+import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.dialog.slot.PlaceWords;
 import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
@@ -97,7 +99,19 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
                         : Optional.empty())
                 .or(() -> among(clauses, aside.or(ownAddress), text, false)
                         .filter(change -> KnownPlace.isIndoors(known.place()) || known.place() == null)
-                        .filter(change -> change.alone() || mistake));
+                        .filter(change -> change.alone() || mistake))
+                .or(() -> firstSpot(text));
+    }
+
+    /** A late answer to the question for the place counts even if the directory lacks it. */
+    private Optional<PlaceChange> firstSpot(String text) {
+        return Optional.of(text)
+                .filter(any -> known.name().isEmpty() && !script.equals("emergency") && !namesPlace(text))
+                .map(PlaceWords::spotIn)
+                .filter(spot -> !spot.isEmpty())
+                .map(spot -> new PlaceMatch(List.of(new Candidate("", spot)), true, true))
+                .filter(place -> saysOnlyWhere(text, place))
+                .map(place -> new PlaceChange(PlaceChange.Kind.REFINES, place, text, true, PlaceMatch.NOWHERE));
     }
 
     /** The resident's own room is never the place of a complaint about a neighbour. */
@@ -220,7 +234,12 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     private boolean isInFlat() {
         return !isAboutNeighbour()
                 && (known.place() == null || KnownPlace.isIndoors(known.place()))
-                && (AT_HOME.occursIn(report) || known.name().matches(".*[0-9]{3}\\D?"));
+                && (AT_HOME.occursIn(report) || known.name().matches(".*[0-9]{3}\\D?") || lacksBuilding());
+    }
+
+    /** 我住3号楼 is then the late answer to the question for the place. */
+    private boolean lacksBuilding() {
+        return known.place() == null && !script.equals("emergency") && PlaceWords.fitAnyBuilding(known.name().isEmpty() ? report : known.name());
     }
 
     /** Returns whether the known place was taken from the stored home. */

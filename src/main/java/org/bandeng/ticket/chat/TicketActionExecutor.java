@@ -284,6 +284,7 @@ values(DialogAction.NoteParking.class, this::noteParking),
                 .filter(named -> named.kind() == Place.Kind.COMPOUND);
         Optional<Place> place = place(open.place(), context)
                 .or(() -> estate)
+                .or(() -> open.urgent() ? Optional.empty() : context.reader().estateOfSpot(open.placeText()))
                 .or(() -> EnquiryRoutes.compoundAsked(
                         open.category(), open.summary(), context.home(), context.directory()));
         NewTicket ticket = new NewTicket(

@@ -9,6 +9,8 @@ import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tickets of a conversation match its matters, also after the bot has miscounted. */
 class OneMatterIT {
@@ -79,6 +81,33 @@ class OneMatterIT {
         assertThat(auntLi.says("不是 我说错了 是10号楼1单元")).doesNotContain("邻居已经报过");
 
         assertThat(herTickets("place_text")).containsExactly("幸福里10号楼1单元");
+    }
+
+    @Test
+    void onlyAnOutageIsJoinedAndNoDeadSocket() {
+        TestResident.of(program).reports("9号楼1单元302插座没电了");
+
+        assertThat(auntLi.says("9号楼1单元停电了")).doesNotContain("邻居已经报过");
+        assertThat(TestResident.of(program).says("9号楼1单元401卧室没电了")).doesNotContain("邻居已经报过");
+        assertThat(TestResident.of(program).says("9号楼1单元501我家停电了")).contains("邻居已经报过");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"坏了三天了, 6号楼2单元, 幸福里6号楼2单元", "不知道, 在篮球场旁边, 篮球场旁边", "五楼, 6号楼3单元, 幸福里6号楼3单元5层", "2单元, 7号楼, 幸福里7号楼2单元", "302, 8号楼1单元, 幸福里8号楼1单元302", "我家门口, 我住3号楼2单元501, 幸福里3号楼2单元501"})
+    void aLatePlaceReachesTheTicket(String answer, String later, String place) {
+        auntLi.says("灯坏了");
+        auntLi.reports(answer);
+
+        auntLi.says(later);
+
+        assertThat(herTickets("place_text")).containsExactly(place);
+    }
+
+    @Test
+    void aSpotGoesToTheResidentsEstate() {
+        auntLi.says("我住3号楼2单元501");
+
+        assertThat(auntLi.says("篮球场的灯坏了")).contains("篮球场", "物业").doesNotContain("501");
     }
 
     private List<Object> herTickets(String column) {

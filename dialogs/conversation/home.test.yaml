@@ -49,15 +49,16 @@ stories:
         does: [SaveContact, AddToTicket]
         bot: [/139....0077 记下了/]
 
-  - case: 地点不问第三遍
+  - case: 地点不问第二遍
     turns:
       - resident: 路灯坏了
         bot: [/几号楼/]
       - resident: 坏三天了
-        bot: [/记下了/, /还差个地点/]
-      - resident: 老槐树底下
-        opens: { category: lighting, place: 老槐树底下, summary: 路灯坏了，坏三天了 }
+        opens: { category: lighting, place: "", summary: 路灯坏了，坏三天了 }
         bot: [/登记好了/]
+      - resident: 老槐树底下
+        does: [LocateTicket]
+        bot: [/地点是老槐树底下/]
 
   - case: 不住的地方，不记成住址
     turns:

@@ -66,9 +66,8 @@ stories:
           - 查好之前先别坐这部电梯。
           - 是几号楼几单元的电梯？
       - resident: 快散了
-        bot:
-          - 记下了。
-          - 还差个地点：这件事在哪里？说楼号单元，或者附近有什么都行。
+        opens: { category: elevator, place: "", summary: 电梯老是抖，快散了 }
+        bot: [/登记好了/]
 
   - case: 当天要办的事，告诉居民先怎么办
     outcome:

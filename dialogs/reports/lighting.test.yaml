@@ -31,15 +31,11 @@ stories:
         bot:
           - 是几号楼几单元，还是小区哪个位置？
       - resident: 五楼
-        bot:
-          - 记下了。
-          - /地点/
+        opens: { category: lighting, place: 五楼 }
+        bot: [/登记好了/]
       - resident: "6号楼2单元"
-        opens:
-          category: lighting
-          place: 幸福里6号楼2单元5层
-        bot:
-          - /登记好了/
+        does: [LocateTicket]
+        bot: [/地点是幸福里6号楼2单元5层/]
 
   - case: 两件事，地点只问一次
     turns:

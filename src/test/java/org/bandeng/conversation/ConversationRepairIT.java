@@ -412,9 +412,8 @@ class ConversationRepairIT {
     @Test
     void aResidentWhoCannotNameThePlaceStillGetsATicket() {
         auntLi.says("路灯坏了");
-        auntLi.says("我也说不上来");
 
-        assertThat(auntLi.says("我真说不上来")).contains("登记好了");
+        assertThat(auntLi.says("我也说不上来")).contains("登记好了");
     }
 
     @Test

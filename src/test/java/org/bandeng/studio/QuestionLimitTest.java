@@ -24,8 +24,7 @@ class QuestionLimitTest {
     void noPhotoIsNoWithdrawal(String answer) {
         assertThat(says("有人把车停在消防通道上,我的车出不去")).contains("照片");
 
-        assertThat(says(answer)).doesNotContain("不报了");
-        assertThat(says("好的")).contains("登记好了");
+        assertThat(says(answer)).doesNotContain("不报了").contains("登记好了");
         assertThat(talk.opened()).singleElement().returns("有人把车停在消防通道上,我的车出不去", DialogAction.OpenTicket::summary);
     }
 
@@ -73,7 +72,7 @@ class QuestionLimitTest {
 
     @Test
     void aReminderAsksNoThirdTime() {
-        says("路灯坏了", "没有");
+        says("路灯坏了", "帮助");
 
         assertThat(talk.offline
                         .handle(new Input.Silence(false), talk.nextTurn())

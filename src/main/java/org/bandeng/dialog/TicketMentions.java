@@ -122,7 +122,8 @@ public final class TicketMentions {
             lastOffice = office;
         }
         if (mention.group().equals("{" + OFFICE + "}")) {
-            return named ? texts.render("same-office", Map.of()) : text;
+            String they = texts.render("same-office", Map.of());
+return named && they.length() < text.length() ? they : text;
         }
         if (mention.group().equals("{" + LINE + "}")) {
             String line = named ? text.replace("（" + office + "，", "（") : text;

@@ -22,7 +22,7 @@ record CategoryVote(ScriptChoice choice) {
     /** Returns empty if no sentence points to a category of reports. */
     Optional<Script> among(List<String> sentences) {
         Optional<Script> sure = choice.specific(sentences.get(0))
-                .filter(script -> script.isConcrete() && votes(sentences.get(0)).getOrDefault(script.name(), 0.0) >= Analysis.CONFIDENCE_THRESHOLD);
+                .filter(script -> script.isConcrete() && !script.answersQuestions() && votes(sentences.get(0)).getOrDefault(script.name(), 0.0) >= Analysis.CONFIDENCE_THRESHOLD);
         if (sure.isPresent()) {
             return sure;
         }

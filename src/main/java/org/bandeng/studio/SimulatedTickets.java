@@ -151,10 +151,7 @@ final class SimulatedTickets {
             values.putAll(succeeded(action));
         }
         values.putAll(overrides);
-String property = release.notices().render("office-property", Map.of());
-if (!(action instanceof DialogAction.Work) && values.getOrDefault("ticket.office", "").contains(property)) {
-    values.putIfAbsent("ticket.spoken_office", property);
-}
+
         boolean lists = action instanceof DialogAction.FindTickets
                 || (action instanceof DialogAction.Work work && work.command().equals("list"));
         return new Input.Outcome(values, lists ? offered : List.of());

@@ -1,5 +1,6 @@
 package org.bandeng.ticket;
 
+import org.bandeng.chinese.Excerpt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -63,6 +64,9 @@ public record Ticket(
         Instant updatedAt) {
 
     private static final int MAX_SUMMARY_LENGTH = 10_000;
+
+/** A push must leave room for the deadline and the buttons. */
+private static final int LONGEST_IN_PUSH = 400;
 
     /** After this time the problem may have changed, so the resident reports it anew. Staff have no limit. */
     public static final Duration RESTORE_WINDOW = Duration.ofHours(24);
@@ -139,7 +143,12 @@ public record Ticket(
                 .withVersion(1);
     }
 
-    /** Returns whether the summary ends with these words, as a piece of their own or as a correction. */
+    /** Returns as much of the summary as fits into a push. */
+public String shortSummary() {
+    return Excerpt.of(summary, LONGEST_IN_PUSH);
+}
+
+/** Returns whether the summary ends with these words, as a piece of their own or as a correction. */
 public boolean endsWith(String words) {
     return summary.endsWith("；" + words.strip()) || summary.endsWith("：" + words.strip());
 }

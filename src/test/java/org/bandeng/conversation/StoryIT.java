@@ -130,8 +130,9 @@ class StoryIT extends TownStories {
     }
 
     @Test
-    void nobodyIsPromisedForTheEveningOfAHoliday() {
-        clock.goOn(Duration.between(LocalDateTime.now(clock), LocalDateTime.of(2026, 12, 31, 22, 30)));
+    void nobodyIsPromisedOnFridayNight() {
+        program.rows("update post set duty = 'mon-fri 9:00-17:00'");
+clock.goOn(Duration.between(LocalDateTime.now(clock), LocalDateTime.of(2026, 11, 27, 22, 30)));
 
         assertThat(auntLi.says("3号楼2单元电梯停了").lines().toList()).satisfies(lines -> {
             assertThat(lines.get(0)).contains("今天没人能接单", "着急请");

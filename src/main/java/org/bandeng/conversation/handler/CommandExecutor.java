@@ -15,6 +15,7 @@ import org.bandeng.conversation.reply.RepeatedQuestions;
 import org.bandeng.conversation.reply.SubjectReplies;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.OpenReport;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
@@ -151,10 +152,16 @@ private Mono<TurnResult> withinLimit(
             return Mono.just(before);
         }
         Command command = commands.get(0);
+List<Command> rest = commands.subList(1, commands.size());
+if (command instanceof DialogCommand.AddDetail detail && rest.stream().anyMatch(DialogCommand.class::isInstance)) {
+    // By itself, a detail would end the question for the place before its answer.
+    StoredConversation state = before.after();
+    return inOrder(rest, before.withState(state.withDialogState(OpenReport.withDetail(context.release().scripts(), state.dialogState(), detail.words()))), context);
+}
         Mono<TurnResult> result = Mono.defer(() -> handlerOf(command).handle(command, context.with(before.after())))
                 .map(before::then);
         return (before.replies().isEmpty() ? result : result.defaultIfEmpty(before))
-                .flatMap(done -> inOrder(commands.subList(1, commands.size()), done, context));
+                .flatMap(done -> inOrder(rest, done, context));
     }
 
     private CommandHandler<?> handlerOf(Command command) {

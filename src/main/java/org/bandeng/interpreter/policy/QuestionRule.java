@@ -240,12 +240,17 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
         }
         if (command instanceof DialogCommand.Start start) {
             // A receipt says that it is registered. An office's own script for these words is its answer.
-            return isReport(start) ? topic == Topic.REGISTERED : overlap(start.request(), question);
+            return isReport(start) ? topic == Topic.REGISTERED || isGrievance(question) : overlap(start.request(), question);
         }
         return command instanceof GeneralCommand.Ask ask ? overlap(ask.question(), question) : covers(command, topic);
     }
 
-    /** Returns whether the reply to a command that asks nothing answers the topic anyway. */
+    /** 补贴咋没到账 is the report itself, which no standard answer settles. */
+private boolean isGrievance(AskedQuestion question) {
+    return List.of(Topic.GENERAL, Topic.OTHER).contains(question.topic()) && said.isReport() && !clause(question).has(QuestionForms.PRICE) && clause(question).mayBeReport();
+}
+
+/** Returns whether the reply to a command that asks nothing answers the topic anyway. */
     private boolean covers(Command command, Topic topic) {
         if (command instanceof FollowUpCommand.Comment comment) {
             return comment.reply().equals("anonymous") && topic == Topic.PRIVACY;
@@ -298,7 +303,7 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
         return (said.has(QuestionForms.NEWS)
                         || (!report.request().place().named()
                                 && !report.request().today()))
-                && !turn.starts(report, Script::hasFewExamples)
+                && (said.has(QuestionForms.NEWS) || said.has(QuestionForms.PRICE) || !said.isReport()) && !turn.starts(report, Script::hasFewExamples)
                 && !said.read(report.request()).isTaught()
                 && !namesProblem();
     }

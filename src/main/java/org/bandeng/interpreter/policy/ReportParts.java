@@ -140,7 +140,7 @@ return several && (said.announcesMatterAt(Math.max(1, words.start())) || (said.i
         }
         List<Problem> named = Problems.in(said.read(request));
         List<String> concrete = named.stream()
-                .filter(Problem::isConcrete)
+                .filter(problem -> problem.isConcrete() && !problem.script().answersQuestions())
                 .map(problem -> problem.script().name())
                 .toList();
         boolean meant = named.stream()

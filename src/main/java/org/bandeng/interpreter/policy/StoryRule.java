@@ -50,8 +50,8 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
         if (command instanceof DialogCommand.Start start && turn.startsReport(start) && start.requests().size() == 1 && said.contains(start.request().text()) && !(decision instanceof Decision.Confirm)) {
             return new DialogCommand.Start(start.request().withText(said.text()), start.replaces());
         }
-        // A question that gets no answer adds itself to the report.
-        return command instanceof DialogCommand.AddDetail detail && !decision.has(GeneralCommand.AnswerQuestions.class)
+        // Any other question than one for the progress may get no answer, and then adds itself to the report.
+        return command instanceof DialogCommand.AddDetail detail && decision.each(GeneralCommand.AnswerQuestions.class).flatMap(asked -> asked.questions().stream()).allMatch(question -> question.topic().isAboutProgress())
                 ? new DialogCommand.AddDetail(detail.words().withText(said.text()))
                 : command;
     }
@@ -64,7 +64,7 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
         List<String> pieces = new ArrayList<>(List.of(ticket.words()));
         pieces.addAll(turn.situation().storyOf(ticket));
         boolean voted = turn.reports().category(pieces).equals(ticket.script()) && !said.read(ticket.words()).isTaught();
-        boolean grievance = ticket.isEnquiry(turn.situation().scripts()) && !said.isQuestion() && said.isSureReport() && said.problem().filter(Clause.Problem::isConcrete).isPresent();
+        boolean grievance = ticket.isEnquiry(turn.situation().scripts()) && !said.isQuestion() && said.isSureReport() && said.problem().filter(problem -> problem.isConcrete() && !problem.isOf(ticket)).isPresent();
         pieces.add(said.text());
         return Optional.of(turn.reports().category(pieces))
                 .filter(category -> (voted || grievance) && !category.equals(ticket.script()))

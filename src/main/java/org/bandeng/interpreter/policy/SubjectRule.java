@@ -193,7 +193,7 @@ boolean suggestsOther() {
     return true;
 }
 double probability = turn.readings().labelled(label -> label.isReport() || label.verb() == Verb.ASK).total();
-return probability >= (said.isChat() ? MAYBE_OTHER : Thresholds.TO_ACT) && said.isUnlike(about.ticket().script());
+return probability >= (said.isChat() ? Thresholds.MAYBE_REPORT : Thresholds.TO_ACT) && said.isUnlike(about.ticket().script());
 }
 
 /** Such words say more than a remark does, and would be a report, a complaint or a question by themselves. */

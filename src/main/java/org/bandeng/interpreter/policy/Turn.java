@@ -112,7 +112,7 @@ boolean isInStory() {
 
 /** Returns the probability that a guessed command needs. */
 double threshold() {
-    return isInStory() && said.length() > Integer.getInteger("bare", 0) ? Thresholds.IN_STORY : Thresholds.TO_ACT;
+    return isInStory()  ? Thresholds.IN_STORY : Thresholds.TO_ACT;
 }
 
 /** Returns whether the words are more than a command or a tap: 有人困在里面 answers a question, and is an emergency too. */

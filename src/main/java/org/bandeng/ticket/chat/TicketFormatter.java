@@ -190,7 +190,7 @@ public class TicketFormatter {
     /** Residents say 物业, whatever the company is called. An authority above it may have that word in its name, too. */
 private String office(Ticket ticket, NotificationTexts texts) {
     String property = texts.render("office-property", Map.of());
-    return spoken && ticket.level().compareTo(Level.COMPOUND) <= 0 && ticket.office().contains(property) ? property : ticket.office();
+    return spoken && !ticket.urgent() && ticket.level().compareTo(Level.COMPOUND) <= 0 && ticket.office().contains(property) ? property : ticket.office();
 }
 
 /** Returns whether a matter for today has to wait for a shift on another day. */

@@ -53,8 +53,7 @@ class AssigneePushes {
     private static final Set<String> ALARMS =
             Set.of(OFFERED, UNASSIGNED, ALERTED, DETAILS, TODAY, NO_DANGER, ADDED, "work-urged", "work-relocated");
 
-    /** A push must leave room for the deadline and the buttons. The ticket's page has the whole text. */
-static final int LONGEST_SUMMARY = 400;
+    
 
 private final Outbox outbox;
     private final PublishedDialogs dialogs;
@@ -145,7 +144,7 @@ private final Outbox outbox;
         }
         facts.put("text", formatter.visit(ticket, dialogs.notices()));
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
-        facts.put("summary", Excerpt.of(ticket.summary(), LONGEST_SUMMARY));
+        facts.put("summary", ticket.shortSummary());
         facts.put("time", formatter.timestamp(push.event.at()));
         facts.put("note", note(push));
         OutgoingMessage message = OutgoingMessage.ofEvent(

@@ -34,7 +34,7 @@ public class MergeNotifications implements TicketListener {
                 Map.of(
                         "number", duplicate.number().toString(),
                         "place", duplicate.placeText(),
-                        "summary", Excerpt.of(duplicate.summary(), AssigneePushes.LONGEST_SUMMARY)));
+                        "summary", duplicate.shortSummary()));
     }
 
     @Override

@@ -165,7 +165,7 @@ public class VolunteerService implements TicketListener {
         return notice(name, ticket)
                 .with("place", ticket.placeText())
                 .with("ticket.number", ticket.number())
-                .with("summary", ticket.summary())
+                .with("summary", ticket.shortSummary())
                 .asking(ChatQuestion.choice(TASK, ticket.number().value()).withCategory(ticket.category()));
     }
 

@@ -55,7 +55,7 @@ stories:
         bot: [/几号楼/]
       - resident: 坏三天了
         opens: { category: lighting, place: "", summary: 路灯坏了，坏三天了 }
-        bot: [/登记好了/]
+        bot: [/登记好了/, /还差具体地点/]
       - resident: 老槐树底下
         does: [LocateTicket]
         bot: [/地点是老槐树底下/]

@@ -32,7 +32,7 @@ stories:
           - 是几号楼几单元，还是小区哪个位置？
       - resident: 五楼
         opens: { category: lighting, place: 五楼 }
-        bot: [/登记好了/]
+        bot: [/登记好了/, /还差具体地点/]
       - resident: "6号楼2单元"
         does: [LocateTicket]
         bot: [/地点是幸福里6号楼2单元5层/]
@@ -221,22 +221,14 @@ stories:
           - 先别自己动那辆车。
           - 还差个地点：这件事在哪里？说楼号单元，或者附近有什么都行。
       - resident: "3号楼2单元"
-        opens:
-          category: lighting
-          place: 幸福里3号楼2单元
-          summary: 灯不亮
+        opens: { category: parking, place: 幸福里3号楼2单元, summary: "对了，我的车位也被占了" }
         bot:
-          - "登记好了，编号 1013（照明报修，幸福里3号楼2单元）。幸福里物业服务中心最晚明天12:00接单，有进展我告诉您。有照片直接发来就行。"
-          - 您刚才还说：“对了，我的车位也被占了”。
-          - 在什么位置？比如“3号楼楼下”“东门”“地下车库”。
-      - resident: 东门
-        opens:
-          category: parking
-          place: 幸福里东门
-          summary: 对了，我的车位也被占了
-        bot:
-          - "登记好了，编号 1013（停车问题，幸福里东门）。这事不能等，已经通知人了，幸福里物业服务中心最晚明天12:00接单。"
+          - /编号 1013（照明报修，幸福里3号楼2单元）/
+          - /编号 1014（停车问题，幸福里3号楼2单元）/
           - 方便的话，把车位号和那辆车的车牌发给我。
+      - resident: 东门
+        does: [AddToTicket]
+        bot: [/编号 1014（停车问题）的地点改成东门？/]
 
   - case: 当天要办的事
     outcome:
@@ -248,7 +240,7 @@ stories:
           place: 幸福里3号楼2单元
           summary: "3号楼2单元楼道灯坏了"
         bot:
-          - "登记好了，编号 1013（照明报修，幸福里3号楼2单元）。这事不能等，已经通知人了，幸福里物业服务中心最晚明天12:00接单。"
+          - "登记好了，编号 1013（照明报修，幸福里3号楼2单元）。已经通知人了，幸福里物业服务中心最晚明天12:00接单。"
 
   - case: 当天要办，但没通知到人
     outcome:
@@ -261,8 +253,8 @@ stories:
           place: 幸福里3号楼2单元
           summary: "3号楼2单元楼道灯坏了"
         bot:
-          - "登记好了，编号 1013（照明报修，幸福里3号楼2单元）。这事不能等，幸福里物业服务中心最晚应在明天12:00接单。"
-          - 着急的话，请直接去找他们，报这个编号就行。
+          - "登记好了，编号 1013（照明报修，幸福里3号楼2单元）。幸福里物业服务中心最晚应在明天12:00接单。"
+          - 着急的话，请直接去找他们。
 
   - case: 当天要办，没通知到人，给出电话
     outcome:
@@ -273,8 +265,34 @@ stories:
       - resident: "3号楼2单元楼道灯坏了"
         opens: { category: lighting, place: 幸福里3号楼2单元, summary: "3号楼2单元楼道灯坏了" }
         bot:
-          - /这事不能等/
+          - /最晚应在/
           - 着急的话，请直接打电话 0551-65550102。
+
+  - case: 今天没人接单，先给电话
+    outcome: { ticket.today: "true", ticket.unattended: "true", office.night_phone: "0551-65550102" }
+    turns:
+      - resident: "3号楼2单元楼道灯坏了"
+        opens: { category: lighting, place: 幸福里3号楼2单元 }
+        bot:
+          - 着急请打 0551-65550102，今天没人能接单了。
+          - /登记好了/
+
+  - case: 今天没人接单，也没有电话
+    outcome: { ticket.today: "true", ticket.unattended: "true", ticket.spoken_office: 物业 }
+    turns:
+      - resident: "3号楼2单元楼道灯坏了"
+        opens: { category: lighting, place: 幸福里3号楼2单元 }
+        bot:
+          - 今天没人能接单了，着急请直接联系物业。
+          - /。物业最晚/
+
+  - case: 发过照片就不再要
+    outcome: { ticket.has_picture: "true" }
+    turns:
+      - resident: "3号楼2单元楼道灯坏了"
+        opens: { category: lighting, place: 幸福里3号楼2单元 }
+        bot:
+          - "登记好了，编号 1013（照明报修，幸福里3号楼2单元）。幸福里物业服务中心最晚明天12:00接单，有进展我告诉您。"
 
   - case: 车库的灯，登记完再要旁边的车位号
     turns:

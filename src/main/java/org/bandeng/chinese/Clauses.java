@@ -38,12 +38,12 @@ public final class Clauses {
 
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=[。！!？?；;\\n])(?![。！!？?；;\\n])");
 
-private Clauses() {}
+    private Clauses() {}
 
-/** Returns the sentences with their punctuation; the text itself if it has only one. */
-public static List<String> sentences(String text) {
-    return split(text, SENTENCE_END);
-}
+    /** Returns the sentences with their punctuation; the text itself if it has only one. */
+    public static List<String> sentences(String text) {
+        return split(text, SENTENCE_END);
+    }
 
     /** Returns the offsets of the cuts in ascending order, with 0 and the text's length. */
     public static List<Integer> cuts(String text) {

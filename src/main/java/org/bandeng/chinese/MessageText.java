@@ -49,11 +49,11 @@ public final class MessageText {
     }
 
     /** Returns the message that a reply quotes; empty if there is none. */
-public static String quoteIn(String written) {
-    return written.substring(0, written.length() - withoutQuote(written).length());
-}
+    public static String quoteIn(String written) {
+        return written.substring(0, written.length() - withoutQuote(written).length());
+    }
 
-private static String withoutQuote(String text) {
+    private static String withoutQuote(String text) {
         Matcher quote = QUOTE.matcher(text);
         return quote.lookingAt() ? text.substring(quote.end()) : text;
     }

@@ -183,20 +183,23 @@ public class DialogRunner {
                 String repairs = Repair.line(
                         context.release().notices(), today, !open.placeText().isEmpty());
                 replies.add(ReplyPart.Kind.LINKS.of(repairs));
-if (lacksPlace(open)) {
-    // The question is not repeated, but nobody can come without its answer.
-    replies.add(context.release().notices().part(ReplyPart.Kind.ADVICE, "place-missing", Map.of()));
-}
+                if (lacksPlace(open)) {
+                    // The question is not repeated, but nobody can come without its answer.
+                    replies.add(context.release().notices().part(ReplyPart.Kind.ADVICE, "place-missing", Map.of()));
+                }
             }
             return result;
         }
 
         private boolean lacksPlace(DialogAction.OpenTicket open) {
-    return open.place().isEmpty() && (open.placeText().isEmpty() || PlaceWords.fitAnyBuilding(open.placeText()))
-        && DialogEngine.pendingQuestion(context.release().scripts(), context.dialogState()).filter(asked -> asked.kind() instanceof PlaceSlot).isPresent();
-}
+            return open.place().isEmpty()
+                    && (open.placeText().isEmpty() || PlaceWords.fitAnyBuilding(open.placeText()))
+                    && DialogEngine.pendingQuestion(context.release().scripts(), context.dialogState())
+                            .filter(asked -> asked.kind() instanceof PlaceSlot)
+                            .isPresent();
+        }
 
-/** Praise and questions have no place, deadline or category that a resident would want to put right. */
+        /** Praise and questions have no place, deadline or category that a resident would want to put right. */
         private boolean isReport(DialogAction.OpenTicket open) {
             return !open.urgent()
                     && context.release()

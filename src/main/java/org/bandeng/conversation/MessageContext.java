@@ -56,12 +56,15 @@ public record MessageContext(
      * @param answers what the office's documents say, by question
      * @param story the number of the ticket whose text gets the whole message; empty if there is none
      */
-public record Understood(String text, List<EngineResult.Note> notes, Map<String, FoundAnswer> answers, @With String story) {
+    public record Understood(
+            String text,
+            List<EngineResult.Note> notes,
+            Map<String, FoundAnswer> answers,
+            @With String story) {
 
-public Understood(String text, List<EngineResult.Note> notes, Map<String, FoundAnswer> answers) {
-    this(text, notes, answers, "");
-}
-
+        public Understood(String text, List<EngineResult.Note> notes, Map<String, FoundAnswer> answers) {
+            this(text, notes, answers, "");
+        }
 
         public static final Understood NOTHING = new Understood("", List.of(), Map.of());
 

@@ -1,12 +1,12 @@
 package org.bandeng.conversation;
 
-import org.bandeng.interpreter.KnownTicket;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import lombok.With;
 import org.bandeng.dialog.EngineResult;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
@@ -36,7 +36,9 @@ public record Plan(
         List<List<Rule>> rules,
         @With Map<String, FoundAnswer> answers,
         @Nullable Subject subject,
-        boolean mayBeOtherMatter, boolean suggestsOtherMatter, List<String> stories) {
+        boolean mayBeOtherMatter,
+        boolean suggestsOtherMatter,
+        List<String> stories) {
 
     private static final int NOTED_READINGS = 3;
 
@@ -53,7 +55,10 @@ public record Plan(
                 decisions,
                 Collections.nCopies(decisions.size(), List.of()),
                 Map.of(),
-                null, false, false, Collections.nCopies(decisions.size(), ""));
+                null,
+                false,
+                false,
+                Collections.nCopies(decisions.size(), ""));
     }
 
     /** Lets the policy decide, and puts the masked names back. */
@@ -72,15 +77,21 @@ public record Plan(
                 results.stream().map(CommandPolicy.Result::rules).toList(),
                 Map.of(),
                 Subject.of(message, situation).orElse(null),
-                decisions.stream().filter(CommandPolicy::keepsWords).anyMatch(policy::mayBeOtherMatter), policy.suggestsOtherMatter(), decisions.stream().map(decision -> policy.storyOf(decision).map(KnownTicket::number).orElse("")).toList());
+                decisions.stream().filter(CommandPolicy::keepsWords).anyMatch(policy::mayBeOtherMatter),
+                policy.suggestsOtherMatter(),
+                decisions.stream()
+                        .map(decision -> policy.storyOf(decision)
+                                .map(KnownTicket::number)
+                                .orElse(""))
+                        .toList());
     }
 
     public String storyOf(Decision decision) {
-    return stories.get(decisions.indexOf(decision));
-}
+        return stories.get(decisions.indexOf(decision));
+    }
 
-/** Returns whether 另一件事, or a click of staff, can register the words of a decision apart. */
-public boolean marksOtherMatter(Decision decision) {
+    /** Returns whether 另一件事, or a click of staff, can register the words of a decision apart. */
+    public boolean marksOtherMatter(Decision decision) {
         return mayBeOtherMatter && CommandPolicy.keepsWords(decision);
     }
 

@@ -82,7 +82,9 @@ public record Situations(MessageContext context, Instant now) {
                         true,
                         asked.age(),
                         own.filter(last -> last.age().compareTo(Subject.GAP) <= 0)
-                                .map(Situation.Latest::otherMatter).orElse(""), List.of()))
+                                .map(Situation.Latest::otherMatter)
+                                .orElse(""),
+                        List.of()))
                 .or(() -> own)
                 .orElse(null);
     }

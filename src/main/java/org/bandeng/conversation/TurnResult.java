@@ -1,6 +1,5 @@
 package org.bandeng.conversation;
 
-import org.bandeng.conversation.state.StoredSubject;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -8,6 +7,7 @@ import lombok.With;
 import org.bandeng.conversation.correction.StoredInterpretation;
 import org.bandeng.conversation.history.DialogTurn;
 import org.bandeng.conversation.state.StoredConversation;
+import org.bandeng.conversation.state.StoredSubject;
 import org.bandeng.dialog.ReplyComposer;
 import org.bandeng.dialog.ReplyPart;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +53,9 @@ public record TurnResult(
     public TurnResult composedBy(ReplyComposer composer) {
         boolean waits = after.dialogState().top() != null || after.confirmation() != null;
         StoredSubject subject = after.subject();
-boolean inStory = subject != null && !subject.story().isEmpty();
-return withParts((inStory ? composer.withoutTwoDays() : composer).compose(waits ? without(ReplyPart.Kind.LINKS).parts : parts));
+        boolean inStory = subject != null && !subject.story().isEmpty();
+        return withParts((inStory ? composer.withoutTwoDays() : composer)
+                .compose(waits ? without(ReplyPart.Kind.LINKS).parts : parts));
     }
 
     public TurnResult without(ReplyPart.Kind kind) {

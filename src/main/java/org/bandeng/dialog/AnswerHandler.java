@@ -39,7 +39,11 @@ final class AnswerHandler {
         boolean saysMore = asksForPlace(script, top)
                 ? (place.isOne()
                         ? AnswerPatterns.saysMoreThan(words.text(), place.one().name())
-                        : !PlaceSlot.description(script.opensOrdinaryTickets() ? PlaceWords.withoutStory(words.text()) : words.text()).equals(words.text()))
+                        : !PlaceSlot.description(
+                                        script.opensOrdinaryTickets()
+                                                ? PlaceWords.withoutStory(words.text())
+                                                : words.text())
+                                .equals(words.text()))
                 : DialogEngine.pendingQuestion(scripts, turn.result().state())
                                 .filter(question -> question.kind().type() == ValueType.FLAG)
                                 .isPresent()
@@ -107,7 +111,10 @@ final class AnswerHandler {
     }
 
     private static boolean saysWhere(Input.Words words) {
-        return words.analysis().place().named() || PlaceSlot.isSomewhere(words.text()) || PlaceSlot.spotIn(words).isPresent() || PlaceWords.isRoom(words.text());
+        return words.analysis().place().named()
+                || PlaceSlot.isSomewhere(words.text())
+                || PlaceSlot.spotIn(words).isPresent()
+                || PlaceWords.isRoom(words.text());
     }
 
     /** The place of a report is asked for once, and that of an emergency or a home twice. */

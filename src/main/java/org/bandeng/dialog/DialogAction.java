@@ -85,13 +85,13 @@ public sealed interface DialogAction {
     record Recategorize(String ticket, String category, String title, String note) implements DialogAction {}
 
     /** Replaces a guessed category, unless staff or a neighbour have touched the ticket. Outcome: {@code changed}. */
-record ReplaceCategory(String ticket, String category, String title) implements DialogAction {}
+    record ReplaceCategory(String ticket, String category, String title) implements DialogAction {}
 
-/** Adds the message to a ticket's text, unless another action of the turn has. Outcome: empty. */
-record KeepWords(String ticket) implements DialogAction {}
+    /** Adds the message to a ticket's text, unless another action of the turn has. Outcome: empty. */
+    record KeepWords(String ticket) implements DialogAction {}
 
-/**
- * Takes back the resident's latest rating of a ticket, so that {@link Rate} can follow. Outcome: {@code retracted} and {@code
+    /**
+     * Takes back the resident's latest rating of a ticket, so that {@link Rate} can follow. Outcome: {@code retracted} and {@code
      * ticket.*}.
      */
     record RetractRating(String ticket, String note) implements DialogAction {}

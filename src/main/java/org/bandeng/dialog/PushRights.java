@@ -37,8 +37,10 @@ public enum PushRights {
                         .map(promises::applyTo);
         String howToAsk = this == NEVER ? "promise-on-request" : "promise-for-two-days";
         // One hint is enough for a receipt.
-boolean receipt = parts.stream().anyMatch(part -> part.is(Kind.PROMISE));
-return Stream.concat(kept.filter(part -> !(receipt && part.is(Kind.HINT))), Stream.of(texts.part(Kind.ADVICE, howToAsk, Map.of())))
+        boolean receipt = parts.stream().anyMatch(part -> part.is(Kind.PROMISE));
+        return Stream.concat(
+                        kept.filter(part -> !(receipt && part.is(Kind.HINT))),
+                        Stream.of(texts.part(Kind.ADVICE, howToAsk, Map.of())))
                 .toList();
     }
 }

@@ -19,11 +19,11 @@ public record ReplyComposer(NotificationTexts texts, PushRights rights) {
     private static final Pattern LINK = Pattern.compile("<a [^<>]{1,2000}>[^<>]{0,100}</a>");
 
     /** Returns a composer for a sender who has just been told about the two days. */
-public ReplyComposer withoutTwoDays() {
-    return rights == PushRights.FOR_TWO_DAYS ? new ReplyComposer(texts, PushRights.ANY_TIME) : this;
-}
+    public ReplyComposer withoutTwoDays() {
+        return rights == PushRights.FOR_TWO_DAYS ? new ReplyComposer(texts, PushRights.ANY_TIME) : this;
+    }
 
-/** Returns the lines of the reply. Each has the kind of the part that it begins with. */
+    /** Returns the lines of the reply. Each has the kind of the part that it begins with. */
     public List<ReplyPart> compose(List<ReplyPart> parts) {
         List<ReplyPart> ordered = inOrder(rights.fit(withOneQuestion(parts), texts));
         if (ordered.stream().anyMatch(part -> part.is(Kind.DANGER))) {

@@ -309,9 +309,11 @@ final class ScriptRunner {
 
     /** Returns a variable's display text. Truncates the resident's input, but not system values. */
     private String displayText(String name) {
-// Conditions still compare the office's full name.
-String spoken = name.equals("ticket.office") ? answerOrNothing("ticket.spoken_office").text() : "";
-String text = spoken.isEmpty() ? answer(name).text() : spoken;
+        // Conditions still compare the office's full name.
+        String spoken = name.equals("ticket.office")
+                ? answerOrNothing("ticket.spoken_office").text()
+                : "";
+        String text = spoken.isEmpty() ? answer(name).text() : spoken;
         boolean said = name.equals("request") || name.equals("note");
         int longest = script.question(name)
                 .map(question -> question.kind().longest())

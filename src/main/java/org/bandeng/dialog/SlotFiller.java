@@ -42,13 +42,15 @@ record SlotFiller(ScriptRunner runner) {
     /** The place of a report is asked for once. Only the question for the unit or a choice may follow. */
     private SlotMatch asLastAnswer(Question question, Input given, SlotMatch match) {
         if (match instanceof SlotMatch.Partial partial && partial.wide() && given instanceof Input.Words words) {
-            return new SlotMatch.Filled(PlaceSlot.spotIn(words).orElse(partial.candidate().answer()), "话里提到");
+            return new SlotMatch.Filled(
+                    PlaceSlot.spotIn(words).orElse(partial.candidate().answer()), "话里提到");
         }
         boolean unknown = match instanceof SlotMatch.Filled filled ? filled.isVerbatim() : SlotMatch.NONE.equals(match);
         return unknown && given instanceof Input.Words words
-                ? question.kind().parse(
-                        words.withText(PlaceWords.withoutStory(words.text())),
-                        DialogEngine.parseContext(runner.state().withFailedAttempt(), Optional.of(question)))
+                ? question.kind()
+                        .parse(
+                                words.withText(PlaceWords.withoutStory(words.text())),
+                                DialogEngine.parseContext(runner.state().withFailedAttempt(), Optional.of(question)))
                 : match;
     }
 

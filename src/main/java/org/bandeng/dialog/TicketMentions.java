@@ -123,7 +123,7 @@ public final class TicketMentions {
         }
         if (mention.group().equals("{" + OFFICE + "}")) {
             String they = texts.render("same-office", Map.of());
-return named && they.length() < text.length() ? they : text;
+            return named && they.length() < text.length() ? they : text;
         }
         if (mention.group().equals("{" + LINE + "}")) {
             String line = named ? text.replace("（" + office + "，", "（") : text;
@@ -139,11 +139,16 @@ return named && they.length() < text.length() ? they : text;
     }
 
     private boolean isOnlyTicket(String number) {
- return numbersIn(said.toString()).equals(List.of(number));
-}
+        return numbersIn(said.toString()).equals(List.of(number));
+    }
 
-/** Returns the numbers of the tickets that a message of ours names. */
-public static List<String> numbersIn(String text) {
- return SHOWN_NUMBER.matcher(text).results().map(shown -> shown.group(1)).distinct().toList();
-}
+    /** Returns the numbers of the tickets that a message of ours names. */
+    public static List<String> numbersIn(String text) {
+        return SHOWN_NUMBER
+                .matcher(text)
+                .results()
+                .map(shown -> shown.group(1))
+                .distinct()
+                .toList();
+    }
 }

@@ -45,7 +45,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         register("ticket", "ticket.number", ValueType.TEXT, 12, "编号");
         register("ticket", "ticket.office", ValueType.TEXT, 30, "负责的单位");
         register("ticket", "ticket.spoken_office", ValueType.TEXT, 30, "居民怎么叫这个单位，例如 物业；话里的 ticket.office 也这么说");
-register("ticket", "ticket.title", ValueType.TEXT, 20, "是什么事");
+        register("ticket", "ticket.title", ValueType.TEXT, 20, "是什么事");
         register("ticket", "ticket.due", ValueType.TEXT, 20, "最晚什么时候要有下一步，例如 明天上午；办完了是空的");
         register("ticket", "ticket.done", ValueType.TEXT, 20, "最晚什么时候办好，例如 后天中午；办完了是空的");
         register("ticket", "ticket.place", ValueType.TEXT, 40, "在哪里，没说是空的");
@@ -56,8 +56,8 @@ register("ticket", "ticket.title", ValueType.TEXT, 20, "是什么事");
         register("ticket", "ticket.fresh", ValueType.FLAG, 2, "登记还不到半小时");
         register("ticket", "ticket.today", ValueType.FLAG, 2, "是当天要办的事");
         register("ticket", "ticket.unattended", ValueType.FLAG, 2, "是当天要办的事，可今天没人能接单了");
-register("ticket", "ticket.has_picture", ValueType.FLAG, 2, "刚开的单，居民已经发过照片");
-register("ticket", "ticket.needs_phone", ValueType.FLAG, 2, "刚开的单要进屋修，没有居民的电话，以前也没问过");
+        register("ticket", "ticket.has_picture", ValueType.FLAG, 2, "刚开的单，居民已经发过照片");
+        register("ticket", "ticket.needs_phone", ValueType.FLAG, 2, "刚开的单要进屋修，没有居民的电话，以前也没问过");
         register("ticket", "ticket.assignee", ValueType.TEXT, 20, "接单的人，还没人接是空的");
         register(
                 "ticket",

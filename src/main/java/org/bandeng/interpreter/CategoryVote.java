@@ -1,13 +1,14 @@
 package org.bandeng.interpreter;
 
-import java.util.Map;
-import org.bandeng.dialog.Script;
-import java.util.HashMap;
-import java.util.stream.Collectors;
-import java.util.Optional;
 import java.util.Comparator;
-import org.bandeng.nlu.Analysis;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bandeng.dialog.Script;
+import org.bandeng.nlu.Analysis;
+
 /** Lets the sentences of a story vote for its category. People name their problem first, and then its history and effects. */
 record CategoryVote(ScriptChoice choice) {
 
@@ -22,15 +23,19 @@ record CategoryVote(ScriptChoice choice) {
     /** Returns empty if no sentence points to a category of reports. */
     Optional<Script> among(List<String> sentences) {
         Optional<Script> sure = choice.specific(sentences.get(0))
-                .filter(script -> script.isConcrete() && !script.answersQuestions() && votes(sentences.get(0)).getOrDefault(script.name(), 0.0) >= Analysis.CONFIDENCE_THRESHOLD);
+                .filter(script -> script.isConcrete()
+                        && !script.answersQuestions()
+                        && votes(sentences.get(0)).getOrDefault(script.name(), 0.0) >= Analysis.CONFIDENCE_THRESHOLD);
         if (sure.isPresent()) {
             return sure;
         }
         Map<String, Double> sums = new HashMap<>();
         votes(sentences.get(0)).forEach((name, vote) -> sums.put(name, FIRST_WEIGHT * vote));
-        sentences.stream().limit(MAX_SENTENCES).skip(1).forEach(later -> votes(later).forEach((name, vote) -> sums.merge(name, weightOf(name) * vote, Double::sum)));
+        sentences.stream().limit(MAX_SENTENCES).skip(1).forEach(later -> votes(later)
+                .forEach((name, vote) -> sums.merge(name, weightOf(name) * vote, Double::sum)));
         return choice.scripts().reportScripts().stream()
-                .filter(script -> !script.answersQuestions() && sums.getOrDefault(script.name(), 0.0) >= ScriptChoice.POSSIBLE)
+                .filter(script ->
+                        !script.answersQuestions() && sums.getOrDefault(script.name(), 0.0) >= ScriptChoice.POSSIBLE)
                 .max(Comparator.comparingDouble(script -> sums.getOrDefault(script.name(), 0.0)));
     }
 
@@ -39,6 +44,7 @@ record CategoryVote(ScriptChoice choice) {
     }
 
     private Map<String, Double> votes(String sentence) {
-        return choice.understanding().categories(sentence).stream().collect(Collectors.toMap(Analysis.Guess::category, Analysis.Guess::probability));
+        return choice.understanding().categories(sentence).stream()
+                .collect(Collectors.toMap(Analysis.Guess::category, Analysis.Guess::probability));
     }
 }

@@ -28,7 +28,8 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
             "(?<!不是|得|影响)(?:[全整]一?[个座]?(?:[栋幢楼]|[0-9一二三四五六七八九十]{1,3}(?:号楼|[栋幢]))|(?:所有|[每各]个?)单元|[两三几]个单元都)"
                     + "(?![道梯层]|楼?的?(?:[就只人]|业主|居民|都?能?[听闻]))");
 
-    private static final TextPattern IN_THE_OPEN = TextPattern.compile("乱停|违停|[有辆汽轿货]车.{0,2}[堵挡停占]|僵尸车|[外围]墙|路[面边]|井盖|花坛|摆摊|广场舞");
+    private static final TextPattern IN_THE_OPEN =
+            TextPattern.compile("乱停|违停|[有辆汽轿货]车.{0,2}[堵挡停占]|僵尸车|[外围]墙|路[面边]|井盖|花坛|摆摊|广场舞");
 
     private static final TextPattern INDOORS = TextPattern.compile("楼[道梯里上]|电梯|单元|走廊|[门大]厅|[我俺]们?家|[家屋]里|[渗漏]");
 

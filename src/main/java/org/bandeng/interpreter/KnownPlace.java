@@ -58,7 +58,8 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
         if (place == null
                 || reading.places().size() > 1
                 || (reading.named() && reading.places().isEmpty())) {
-            return withKnownFloor(reading).orElseGet(() -> reader.place(words, context).outdoors());
+            return withKnownFloor(reading)
+                    .orElseGet(() -> reader.place(words, context).outdoors());
         }
         if (reading.places().isEmpty()) {
             String detail = isIndoors(place) ? detailIn(words, reading) : bayIn(words, place);
@@ -74,9 +75,13 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
     /** A report at 五楼 or 2单元 keeps that when the building follows. */
     private Optional<PlaceMatch> withKnownFloor(PlaceReading reading) {
         return reading.places().stream()
-                .filter(named -> !name.isEmpty() && reading.places().size() == 1 && isIndoors(named) && reading.detail().isEmpty())
+                .filter(named -> !name.isEmpty()
+                        && reading.places().size() == 1
+                        && isIndoors(named)
+                        && reading.detail().isEmpty())
                 .map(named -> reader.placeNear(named.fullName() + " " + name, named.id()))
-                .filter(match -> match.isOne() && match.one().name().startsWith(reading.places().get(0).fullName()))
+                .filter(match -> match.isOne()
+                        && match.one().name().startsWith(reading.places().get(0).fullName()))
                 .map(PlaceMatch::outdoors)
                 .findFirst();
     }

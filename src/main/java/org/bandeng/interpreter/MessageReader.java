@@ -44,8 +44,8 @@ public record MessageReader(
     private static final TextPattern EVERYWHERE =
             TextPattern.compile("(?:[全整]个?小区|每一?[栋幢]楼?|每个楼|所有楼栋)(?![楼的]?(?:业主|居民|住户|人)|[都也]?[就只])");
 
-    private static final TextPattern INTRODUCTION =
-            TextPattern.compile("^(?:.{0,4}好[，,！! ])?(?:(?:我|本人)家?[是住][^，,。 ]{0,20}(?:[0-9室楼栋幢]|单元)的?|[^，,。 诉报]{2,24}(?:居民|业主|住户|租户))[，,。 ]");
+    private static final TextPattern INTRODUCTION = TextPattern.compile(
+            "^(?:.{0,4}好[，,！! ])?(?:(?:我|本人)家?[是住][^，,。 ]{0,20}(?:[0-9室楼栋幢]|单元)的?|[^，,。 诉报]{2,24}(?:居民|业主|住户|租户))[，,。 ]");
 
     /** Returns a reader whose messages share their analyses. It is meant for one turn. */
     public MessageReader forOneTurn() {
@@ -80,7 +80,9 @@ public record MessageReader(
             }
         }
         PlaceMatch match = HomeAddress.match(text, understanding.place(text, directory, context), home);
-        return (match.wide() || !match.named()) && EVERYWHERE.occursIn(text) ? wholeEstate(match, context) : spotAfterIntroduction(text, match).orElse(match);
+        return (match.wide() || !match.named()) && EVERYWHERE.occursIn(text)
+                ? wholeEstate(match, context)
+                : spotAfterIntroduction(text, match).orElse(match);
     }
 
     /** The writer's address only says in which estate the spot is: 我是3号楼的业主，篮球场的灯坏了. */
@@ -91,7 +93,9 @@ public record MessageReader(
         }
         String report = INTRODUCTION.replaceAll(text, "");
         return Optional.of(PlaceWords.spotIn(report))
-                .filter(spot -> !spot.isEmpty() && !PlaceWords.fitAnyBuilding(report) && !understanding.place(report, directory).named())
+                .filter(spot -> !spot.isEmpty()
+                        && !PlaceWords.fitAnyBuilding(report)
+                        && !understanding.place(report, directory).named())
                 .map(spot -> only(directory.compoundOf(address), "（" + spot + "）"));
     }
 
@@ -99,7 +103,8 @@ public record MessageReader(
     private PlaceMatch wholeEstate(PlaceMatch named, @Nullable Place context) {
         List<Candidate> places = named.named()
                 ? named.places()
-                : HomeAddress.match(new PlaceReading(estatesNear(context), "", "", "", true)).places();
+                : HomeAddress.match(new PlaceReading(estatesNear(context), "", "", "", true))
+                        .places();
         return places.isEmpty() ? named : new PlaceMatch(places, places.size() == 1, true, true);
     }
 
@@ -116,7 +121,8 @@ public record MessageReader(
     /** Returns the estate that looks after a spot such as 篮球场: the resident's, or the only one. 万达广场 has none. */
     public Optional<Place> estateOfSpot(String words) {
         return Optional.of(words)
-                .filter(spot -> !PlaceWords.spotIn(spot).isEmpty() && !understanding.place(spot, directory).named())
+                .filter(spot -> !PlaceWords.spotIn(spot).isEmpty()
+                        && !understanding.place(spot, directory).named())
                 .map(spot -> estatesNear(null))
                 .filter(estates -> estates.size() == 1)
                 .map(estates -> estates.get(0));

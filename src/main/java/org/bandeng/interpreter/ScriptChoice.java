@@ -1,11 +1,11 @@
 package org.bandeng.interpreter;
 
-import org.bandeng.chinese.Clauses;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
@@ -28,12 +28,15 @@ public record ScriptChoice(Scripts scripts, Understanding understanding) {
     private static final int SHORTEST_CHAT = 3;
 
     /** Returns the script of a report; empty if only the catch-all script fits. */
-    public Optional<Script> specific(String words) { List<String> sentences = Clauses.sentences(words);
+    public Optional<Script> specific(String words) {
+        List<String> sentences = Clauses.sentences(words);
         return taught(words)
                 .or(() -> written(words).filter(Script::opensTicket))
                 .or(() -> sentences.size() > 1
- ? new CategoryVote(this).among(sentences).filter(script -> !script.equals(catchAll().orElse(null)))
- : byKeyword(words).or(() -> byModel(words)));
+                        ? new CategoryVote(this)
+                                .among(sentences)
+                                .filter(script -> !script.equals(catchAll().orElse(null)))
+                        : byKeyword(words).or(() -> byModel(words)));
     }
 
     /** Returns the script that staff have chosen for such words by correcting a ticket. It beats every keyword and guess. */

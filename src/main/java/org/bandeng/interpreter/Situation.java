@@ -1,6 +1,5 @@
 package org.bandeng.interpreter;
 
-import org.bandeng.chinese.MessageText;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import lombok.With;
+import org.bandeng.chinese.MessageText;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.NotificationTexts;
@@ -73,7 +73,12 @@ public record Situation(
      * @param story what the person has gone on to say since the ticket's report, in order and with the directory's names
      */
     public record Latest(
-            String ticket, @Nullable ChatQuestion question, boolean ours, Duration age, String otherMatter, List<String> story) {}
+            String ticket,
+            @Nullable ChatQuestion question,
+            boolean ours,
+            Duration age,
+            String otherMatter,
+            List<String> story) {}
 
     /** Returns what the sender has added to a ticket's report while it has been their subject. The names are not masked. */
     public List<String> storyOf(KnownTicket ticket) {
@@ -98,18 +103,29 @@ public record Situation(
     }
 
     /** Returns it as if a quoted message had just been sent, and its tickets were the only ones. A number in the reply itself comes first. */
-public Situation answering(String written) {
-    String quote = MessageText.quoteIn(written);
-    Predicate<KnownTicket> quoted = ticket -> TicketMentions.numbersIn(quote).contains(ticket.number());
-    if (quote.isEmpty() || openAlarm().isPresent() || reported().stream().noneMatch(quoted) || reported().stream().anyMatch(ticket -> written.indexOf(ticket.number(), quote.length()) >= 0)) {
-        return this;
+    public Situation answering(String written) {
+        String quote = MessageText.quoteIn(written);
+        Predicate<KnownTicket> quoted =
+                ticket -> TicketMentions.numbersIn(quote).contains(ticket.number());
+        if (quote.isEmpty()
+                || openAlarm().isPresent()
+                || reported().stream().noneMatch(quoted)
+                || reported().stream().anyMatch(ticket -> written.indexOf(ticket.number(), quote.length()) >= 0)) {
+            return this;
+        }
+        List<KnownTicket> meant = reported().stream()
+                .filter(quoted)
+                .map(ticket -> ticket.withTold(Duration.ZERO).withLastWord(KnownTicket.LastWord.OURS))
+                .toList();
+        List<OpenQuestion> open = questions.stream()
+                .filter(question -> !(question instanceof OpenQuestion.OfConfirmation asked)
+                        || TicketMentions.numbersIn(quote)
+                                .containsAll(asked.waiting().tickets()))
+                .toList();
+        return new Situation(scripts, texts, sender, dialog, open, meant, null, "", null);
     }
-    List<KnownTicket> meant = reported().stream().filter(quoted).map(ticket -> ticket.withTold(Duration.ZERO).withLastWord(KnownTicket.LastWord.OURS)).toList();
-    List<OpenQuestion> open = questions.stream().filter(question -> !(question instanceof OpenQuestion.OfConfirmation asked) || TicketMentions.numbersIn(quote).containsAll(asked.waiting().tickets())).toList();
-    return new Situation(scripts, texts, sender, dialog, open, meant, null, "", null);
-}
 
-/** Returns it as if the sender had reported nothing, unless their emergency is open. */
+    /** Returns it as if the sender had reported nothing, unless their emergency is open. */
     public Situation withoutReports() {
         return emergency != null
                 ? this

@@ -15,7 +15,6 @@ public final class Thresholds {
     /** From this probability on, a reading counts as evidence for a rule. */
     public static final double LIKELY = 0.6;
 
-
     /** What it takes to ask whether an emergency is none, to record a good rating that names no score, or to use words that a feature is waiting for as a command. */
     public static final double SURE = 0.85;
 

@@ -35,7 +35,8 @@ final class DialogSimulator {
     private static final Duration PAUSE_AFTER = Duration.ofHours(12);
 
     private static final Set<Class<? extends DialogAction>> QUERIES = Set.of(
-            DialogAction.KeepWords.class, DialogAction.FindTickets.class,
+            DialogAction.KeepWords.class,
+            DialogAction.FindTickets.class,
             DialogAction.FindTicket.class,
             DialogAction.FindSimilar.class,
             DialogAction.FindAnswer.class);

@@ -302,7 +302,9 @@ public final class RecoveryScenarios {
         private String disambiguates() {
             DialogSimulator.SimulatedTurn turned = simulator.say("3号楼");
             if (!isAskedAgain()) {
-                return openingMessage(script).filter(HomeAddress::needsNoUnit).isPresent() ? "" : "half a place was taken for a whole one: " + turned.replies();
+                return openingMessage(script).filter(HomeAddress::needsNoUnit).isPresent()
+                        ? ""
+                        : "half a place was taken for a whole one: " + turned.replies();
             }
             turned = simulator.say("2单元");
             return isAskedAgain() ? "the other half was not understood: " + turned.replies() : "";

@@ -173,7 +173,8 @@ final class SimulatedTickets {
         }
         if (action instanceof DialogAction.Prioritize
                 || action instanceof DialogAction.RaiseAlarm
-                || action instanceof DialogAction.ReplaceCategory || action instanceof DialogAction.NoteParking
+                || action instanceof DialogAction.ReplaceCategory
+                || action instanceof DialogAction.NoteParking
                 || action instanceof DialogAction.Recategorize) {
             return Map.of("changed", "true");
         }

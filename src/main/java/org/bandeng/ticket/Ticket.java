@@ -1,6 +1,5 @@
 package org.bandeng.ticket;
 
-import org.bandeng.chinese.Excerpt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import lombok.AccessLevel;
 import lombok.With;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.ParkingDetails;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -65,8 +65,8 @@ public record Ticket(
 
     private static final int MAX_SUMMARY_LENGTH = 10_000;
 
-/** A push must leave room for the deadline and the buttons. */
-private static final int LONGEST_IN_PUSH = 400;
+    /** A push must leave room for the deadline and the buttons. */
+    private static final int LONGEST_IN_PUSH = 400;
 
     /** After this time the problem may have changed, so the resident reports it anew. Staff have no limit. */
     public static final Duration RESTORE_WINDOW = Duration.ofHours(24);
@@ -144,18 +144,18 @@ private static final int LONGEST_IN_PUSH = 400;
     }
 
     /** Returns as much of the summary as fits into a push. */
-public String shortSummary() {
-    return Excerpt.of(summary, LONGEST_IN_PUSH);
-}
+    public String shortSummary() {
+        return Excerpt.of(summary, LONGEST_IN_PUSH);
+    }
 
-/** Returns whether the summary ends with these words, as a piece of their own or as a correction. */
-public boolean endsWith(String words) {
-    return summary.endsWith("；" + words.strip()) || summary.endsWith("：" + words.strip());
-}
+    /** Returns whether the summary ends with these words, as a piece of their own or as a correction. */
+    public boolean endsWith(String words) {
+        return summary.endsWith("；" + words.strip()) || summary.endsWith("：" + words.strip());
+    }
 
-/** Appends text to the summary, but not twice in a row. If the summary would become too long, the text appears only in the history. */
-Ticket appendToSummary(String more) {
-String all = more.isBlank() || endsWith(more) ? summary : summary + "；" + more.strip();
+    /** Appends text to the summary, but not twice in a row. If the summary would become too long, the text appears only in the history. */
+    Ticket appendToSummary(String more) {
+        String all = more.isBlank() || endsWith(more) ? summary : summary + "；" + more.strip();
         return all.length() > MAX_SUMMARY_LENGTH ? this : withSummary(all);
     }
 

@@ -25,7 +25,8 @@ public class TicketCorrections {
     private static final String CORRECTION = "更正：";
 
     private final TicketService service;
-    private final TicketRepository tickets; private final Reassignments reassignments;
+    private final TicketRepository tickets;
+    private final Reassignments reassignments;
     private final SharedTickets shared;
     private final MergedTickets merges;
     private final TransactionalOperator transaction;
@@ -110,20 +111,24 @@ public class TicketCorrections {
     }
 
     /** Replaces a guessed category. Returns empty once staff have acted on the ticket, or a neighbour relies on it. */
-public Mono<Ticket> replaceCategory(TicketNumber number, String category, String title) {
-    return transaction.transactional(service.lockAndLoad(number)
-        .filterWhen(ticket -> tickets.history(ticket).all(event -> event.action() != TicketAction.JOIN && (event.actor().staff() == null || event.action() == TicketAction.OPEN)))
-        .flatMap(ticket -> recategorizeByReporter(number, category, title)));
-}
+    public Mono<Ticket> replaceCategory(TicketNumber number, String category, String title) {
+        return transaction.transactional(service.lockAndLoad(number)
+                .filterWhen(ticket -> tickets.history(ticket)
+                        .all(event -> event.action() != TicketAction.JOIN
+                                && (event.actor().staff() == null || event.action() == TicketAction.OPEN)))
+                .flatMap(ticket -> recategorizeByReporter(number, category, title)));
+    }
 
-/** Applies a command of the reporter, and adds its note to the summary, because it goes on with their report. */
-public Mono<Ticket> continueStory(TicketNumber number, TicketCommand command) {
-    return transaction.transactional(service.lockAndLoad(number)
-        .flatMap(ticket -> command.action() == TicketAction.ADD && ticket.endsWith(command.note()) ? Mono.just(ticket) : service.execute(ticket.appendToSummary(command.note()), command)));
-}
+    /** Applies a command of the reporter, and adds its note to the summary, because it goes on with their report. */
+    public Mono<Ticket> continueStory(TicketNumber number, TicketCommand command) {
+        return transaction.transactional(service.lockAndLoad(number)
+                .flatMap(ticket -> command.action() == TicketAction.ADD && ticket.endsWith(command.note())
+                        ? Mono.just(ticket)
+                        : service.execute(ticket.appendToSummary(command.note()), command)));
+    }
 
-/**
- * Adds the reporter's correction to the summary, even after the ticket was accepted.
+    /**
+     * Adds the reporter's correction to the summary, even after the ticket was accepted.
      *
      * @return the ticket; empty if it was withdrawn or merged
      */

@@ -1,11 +1,9 @@
 package org.bandeng.conversation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.LocalDateTime;
-import org.junit.jupiter.params.ParameterizedTest;
+
 import java.time.Duration;
+import java.time.LocalDateTime;
 import java.util.List;
 import org.bandeng.TownStories;
 import org.bandeng.support.ResidentTickets;
@@ -13,19 +11,18 @@ import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
-import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A report and what its writer goes on to say are one ticket, in their own words. */
 @Tag(Tags.SLOW)
 class StoryIT extends TownStories {
 
     private static final List<String> COMPLAINT = List.of(
-            "3号楼2单元门口的垃圾长期没人清理。",
-            "去年夏天就找过管家，他当时答应得好好的，后来就再也没有了消息。",
-            "难道我们每年交的钱就换来这样的环境吗？",
-            "请你们抓紧派人来处理，给全体住户一个交代。");
+            "3号楼2单元门口的垃圾长期没人清理。", "去年夏天就找过管家，他当时答应得好好的，后来就再也没有了消息。", "难道我们每年交的钱就换来这样的环境吗？", "请你们抓紧派人来处理，给全体住户一个交代。");
 
     private final TestResident auntLi = TestResident.of(program);
 
@@ -37,10 +34,12 @@ class StoryIT extends TownStories {
         List<String> replies = COMPLAINT.stream().map(auntLi::says).toList();
 
         assertThat(zhou.says(whole)).containsOnlyOnce("编号");
-        assertThat(replies.subList(1, 3)).allSatisfy(reply -> assertThat(reply).contains("记").hasSizeLessThan(30));
+        assertThat(replies.subList(1, 3))
+                .allSatisfy(reply -> assertThat(reply).contains("记").hasSizeLessThan(30));
         assertThat(tickets(auntLi).each("summary")).containsExactly(String.join("；", COMPLAINT));
         assertThat(tickets(zhou).each("summary")).containsExactly(whole);
-        assertThat(tickets(zhou).each("category || priority")).isEqualTo(tickets(auntLi).each("category || priority"));
+        assertThat(tickets(zhou).each("category || priority"))
+                .isEqualTo(tickets(auntLi).each("category || priority"));
     }
 
     @ParameterizedTest
@@ -57,7 +56,8 @@ class StoryIT extends TownStories {
         String history = COMPLAINT.get(1).repeat(15);
         List.of(COMPLAINT.get(0), history, COMPLAINT.get(2)).forEach(auntLi::says);
 
-        assertThat(tickets(auntLi).each("summary")).containsExactly(String.join("；", COMPLAINT.get(0), history, COMPLAINT.get(2)));
+        assertThat(tickets(auntLi).each("summary"))
+                .containsExactly(String.join("；", COMPLAINT.get(0), history, COMPLAINT.get(2)));
     }
 
     @Test
@@ -123,7 +123,8 @@ class StoryIT extends TownStories {
         TicketNumber lamp = auntLi.reports("3号楼2单元楼道灯坏了");
         auntLi.reports("5号楼1单元电梯有异响");
 
-        assertThat(auntLi.says("「幸福里社区：登记好了，编号 " + lamp + "（照明报修）。」\n- - - - - - - - - - - - - - -\n这个不用修了")).contains("编号 " + lamp, "撤回");
+        assertThat(auntLi.says("「幸福里社区：登记好了，编号 " + lamp + "（照明报修）。」\n- - - - - - - - - - - - - - -\n这个不用修了"))
+                .contains("编号 " + lamp, "撤回");
         auntLi.says("是");
 
         assertThat(tickets(auntLi).each("status")).containsExactly("withdrawn", "dispatched");
@@ -132,7 +133,7 @@ class StoryIT extends TownStories {
     @Test
     void nobodyIsPromisedOnFridayNight() {
         program.rows("update post set duty = 'mon-fri 9:00-17:00'");
-clock.goOn(Duration.between(LocalDateTime.now(clock), LocalDateTime.of(2026, 11, 27, 22, 30)));
+        clock.goOn(Duration.between(LocalDateTime.now(clock), LocalDateTime.of(2026, 11, 27, 22, 30)));
 
         assertThat(auntLi.says("3号楼2单元电梯停了").lines().toList()).satisfies(lines -> {
             assertThat(lines.get(0)).contains("今天没人能接单", "着急请");

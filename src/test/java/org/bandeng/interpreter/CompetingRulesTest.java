@@ -62,7 +62,9 @@ class CompetingRulesTest {
     void aNamedNumberDecidesTheTicket(String words, String meant) {
         ForcedReadings forced = forced(words, LAMP, LIFT);
 
-        assertThat(decide(forced, reading(forced, Verb.URGE, "1021", 0.5), reading(forced, Verb.URGE, "1013", 0.5)).commands()).extracting("ticket.number")
+        assertThat(decide(forced, reading(forced, Verb.URGE, "1021", 0.5), reading(forced, Verb.URGE, "1013", 0.5))
+                        .commands())
+                .extracting("ticket.number")
                 .containsExactly(meant);
     }
 

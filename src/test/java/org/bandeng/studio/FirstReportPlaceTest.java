@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A slash separates a resident's messages. */
 class FirstReportPlaceTest {
 
-    private static final DialogRelease RELEASE = DialogRelease.read(Path.of("dialogs").toAbsolutePath());
+    private static final DialogRelease RELEASE =
+            DialogRelease.read(Path.of("dialogs").toAbsolutePath());
     private static final String HISTORY = "这个情况已经持续很长时间，大家晚上进出都很不方便。".repeat(40);
 
     @ParameterizedTest
@@ -36,7 +37,20 @@ class FirstReportPlaceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"楼道灯坏了", "我家门口有垃圾没人清", "三楼的灯坏了", "垃圾桶旁边全是垃圾", "我在超市门口，楼道灯坏了", "广场舞太吵了", "安全出口的灯不亮", "一下雨门口就积水", "锦江花园路灯不亮", "4号楼整个楼道的灯都不亮", "4号楼电梯坏了"})
+    @ValueSource(
+            strings = {
+                "楼道灯坏了",
+                "我家门口有垃圾没人清",
+                "三楼的灯坏了",
+                "垃圾桶旁边全是垃圾",
+                "我在超市门口，楼道灯坏了",
+                "广场舞太吵了",
+                "安全出口的灯不亮",
+                "一下雨门口就积水",
+                "锦江花园路灯不亮",
+                "4号楼整个楼道的灯都不亮",
+                "4号楼电梯坏了"
+            })
     void aPlaceThatNobodyCouldFindIsAskedAbout(String report) {
         assertThat(lastTurn(report).opened()).isNull();
     }
@@ -95,7 +109,14 @@ class FirstReportPlaceTest {
 
     private static DialogSimulator.SimulatedTurn lastTurn(String messages) {
         DialogSimulator simulator = new DialogSimulator(
-                RELEASE, FileDirectory.demo(), new Coverage(), "", "", Map.of(), List.of(), LocalDateTime.of(2026, 11, 24, 10, 0));
+                RELEASE,
+                FileDirectory.demo(),
+                new Coverage(),
+                "",
+                "",
+                Map.of(),
+                List.of(),
+                LocalDateTime.of(2026, 11, 24, 10, 0));
         List<String> all = List.of(messages.split("/"));
         all.subList(0, all.size() - 1).forEach(simulator::say);
         return simulator.say(all.get(all.size() - 1));

@@ -1,6 +1,5 @@
 package org.bandeng.conversation.correction;
 
-import org.bandeng.interpreter.command.CorrectionCommand;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.conversation.Plan;
 import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.TurnSituation;
@@ -58,7 +58,9 @@ public record StoredInterpretation(
 
     /** An apology or a word of advice beside a command is the bot's own, and would show as something that was not understood. */
     private static Stream<Command> ifUnderstood(Command command) {
-        return command.is(GeneralCommand.Inform.class, CorrectionCommand.ReplaceCategory.class) ? Stream.empty() : Stream.of(command);
+        return command.is(GeneralCommand.Inform.class, CorrectionCommand.ReplaceCategory.class)
+                ? Stream.empty()
+                : Stream.of(command);
     }
 
     /** An exact command that has declined leaves the message to the model. */

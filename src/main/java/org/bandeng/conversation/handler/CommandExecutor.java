@@ -1,6 +1,5 @@
 package org.bandeng.conversation.handler;
 
-import org.bandeng.dialog.DialogAction;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import org.bandeng.conversation.emergency.EmergencyReplies;
 import org.bandeng.conversation.reply.RepeatedQuestions;
 import org.bandeng.conversation.reply.SubjectReplies;
 import org.bandeng.conversation.state.StoredConversation;
+import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.OpenReport;
 import org.bandeng.dialog.ReplyPart;
@@ -35,10 +35,11 @@ import reactor.core.publisher.Mono;
 public class CommandExecutor {
 
     /** Thanks, or a question that the bot has answered, are no part of a story unless they say more than this. */
-private static final int LONGEST_BARE_COMMAND = 16;
+    private static final int LONGEST_BARE_COMMAND = 16;
 
-private final List<CommandHandler<?>> handlers;
-    private final DialogRunner dialogs; private final DialogActionExecutor actions;
+    private final List<CommandHandler<?>> handlers;
+    private final DialogRunner dialogs;
+    private final DialogActionExecutor actions;
     private final ConfirmationQuestions confirmations;
     private final QuestionLimit limit;
     private final Clock clock;
@@ -48,7 +49,8 @@ private final List<CommandHandler<?>> handlers;
         this.clock = clock;
         this.handlers =
                 groups.stream().flatMap(group -> group.handlers().stream()).toList();
-        this.dialogs = dialogs; this.actions = actions;
+        this.dialogs = dialogs;
+        this.actions = actions;
         this.confirmations = new ConfirmationQuestions(actions, dialogs);
         this.limit = new QuestionLimit(dialogs);
     }
@@ -80,14 +82,16 @@ private final List<CommandHandler<?>> handlers;
     }
 
     /** Commands act beside a story, and take no words out of it. */
-private Mono<TurnResult> inStory(Decision decision, Plan plan, MessageContext given) {
-    String story = plan.storyOf(decision);
-    MessageContext context = given.withUnderstood(given.understood().withStory(story));
-    return execute(decision, plan.situation(), context)
-        .delayUntil(result -> story.isEmpty() || plan.text().length() <= LONGEST_BARE_COMMAND ? Mono.empty() : actions.execute(new DialogAction.KeepWords(story), context));
-}
+    private Mono<TurnResult> inStory(Decision decision, Plan plan, MessageContext given) {
+        String story = plan.storyOf(decision);
+        MessageContext context = given.withUnderstood(given.understood().withStory(story));
+        return execute(decision, plan.situation(), context)
+                .delayUntil(result -> story.isEmpty() || plan.text().length() <= LONGEST_BARE_COMMAND
+                        ? Mono.empty()
+                        : actions.execute(new DialogAction.KeepWords(story), context));
+    }
 
-private Mono<TurnResult> withinLimit(
+    private Mono<TurnResult> withinLimit(
             TurnResult result, Decision decision, Situation situation, MessageContext context) {
         String text = context.understood().text();
         // A bare yes or no says nothing once its question is gone.
@@ -152,12 +156,17 @@ private Mono<TurnResult> withinLimit(
             return Mono.just(before);
         }
         Command command = commands.get(0);
-List<Command> rest = commands.subList(1, commands.size());
-if (command instanceof DialogCommand.AddDetail detail && rest.stream().anyMatch(DialogCommand.class::isInstance)) {
-    // By itself, a detail would end the question for the place before its answer.
-    StoredConversation state = before.after();
-    return inOrder(rest, before.withState(state.withDialogState(OpenReport.withDetail(context.release().scripts(), state.dialogState(), detail.words()))), context);
-}
+        List<Command> rest = commands.subList(1, commands.size());
+        if (command instanceof DialogCommand.AddDetail detail
+                && rest.stream().anyMatch(DialogCommand.class::isInstance)) {
+            // By itself, a detail would end the question for the place before its answer.
+            StoredConversation state = before.after();
+            return inOrder(
+                    rest,
+                    before.withState(state.withDialogState(
+                            OpenReport.withDetail(context.release().scripts(), state.dialogState(), detail.words()))),
+                    context);
+        }
         Mono<TurnResult> result = Mono.defer(() -> handlerOf(command).handle(command, context.with(before.after())))
                 .map(before::then);
         return (before.replies().isEmpty() ? result : result.defaultIfEmpty(before))

@@ -30,7 +30,8 @@ public class CorrectionHandlers implements CommandHandlers {
     public List<CommandHandler<?>> handlers() {
         return List.of(
                 CommandHandler.of(CorrectionCommand.NoteParking.class, this::noteParking),
-                CommandHandler.of(CorrectionCommand.ReplaceCategory.class, this::replaceCategory), CommandHandler.of(CorrectionCommand.AskRepair.class, this::ask),
+                CommandHandler.of(CorrectionCommand.ReplaceCategory.class, this::replaceCategory),
+                CommandHandler.of(CorrectionCommand.AskRepair.class, this::ask),
                 CommandHandler.of(CorrectionCommand.UnknownPlace.class, this::passOn));
     }
 
@@ -56,12 +57,18 @@ public class CorrectionHandlers implements CommandHandlers {
     }
 
     private Mono<TurnResult> replaceCategory(CorrectionCommand.ReplaceCategory command, MessageContext context) {
-    return actions.execute(new DialogAction.ReplaceCategory(command.ticket().number(), command.script(), command.title()), context)
-        .filter(outcome -> Boolean.parseBoolean(outcome.values().get("changed")))
-        .flatMap(outcome -> dialogs.say(context, context.release().notices().part(ReplyPart.Kind.RECEIPT, "category-replaced", Map.of("title", command.title()))));
-}
+        return actions.execute(
+                        new DialogAction.ReplaceCategory(command.ticket().number(), command.script(), command.title()),
+                        context)
+                .filter(outcome -> Boolean.parseBoolean(outcome.values().get("changed")))
+                .flatMap(outcome -> dialogs.say(
+                        context,
+                        context.release()
+                                .notices()
+                                .part(ReplyPart.Kind.RECEIPT, "category-replaced", Map.of("title", command.title()))));
+    }
 
-private Mono<TurnResult> ask(CorrectionCommand.AskRepair command, MessageContext context) {
+    private Mono<TurnResult> ask(CorrectionCommand.AskRepair command, MessageContext context) {
         NotificationTexts texts = context.release().notices();
         List<KnownTicket> tickets = command.tickets();
         String list = IntStream.range(0, tickets.size())

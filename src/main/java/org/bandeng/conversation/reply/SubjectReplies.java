@@ -1,11 +1,11 @@
 package org.bandeng.conversation.reply;
 
-import java.util.stream.Stream;
-import java.util.List;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bandeng.conversation.Plan;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.state.StoredSubject;
@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant now) {
 
     /** The state stays small, and later pieces hardly change what a story is about. */
-private static final int MAX_PIECES = 8;
+    private static final int MAX_PIECES = 8;
 
-public TurnResult applyTo(TurnResult result, Decision decision) {
+    public TurnResult applyTo(TurnResult result, Decision decision) {
         StoredSubject subject = subjectOf(decision).orElse(null);
         if (subject == null) {
             return result.withState(result.after().withSubject(null));
@@ -39,21 +39,34 @@ public TurnResult applyTo(TurnResult result, Decision decision) {
                 .filter(last ->
                         last.ticket().equals(subject.ticket()) && Objects.equals(last.question(), subject.question()));
 
-        boolean repeated = subject.added() && !decision.has(FollowUpCommand.Complain.class)
+        boolean repeated = subject.added()
+                && !decision.has(FollowUpCommand.Complain.class)
                 && plan.subject() instanceof Subject.OfTicket about
                 && !about.ours()
                 && about.ticket().isOpen()
                 && continued.filter(StoredSubject::added).isPresent();
         TurnResult reply = repeated ? shortened(result) : result;
-        Optional<StoredSubject> sameStory = continued.filter(last -> plan.subject() != null && !plan.subject().ours());
-boolean marked = plan.marksOtherMatter(decision) && !result.reply().isEmpty();
-boolean offered = sameStory.filter(StoredSubject::offered).isPresent();
-boolean offers = marked && plan.suggestsOtherMatter() && !offered;
-StoredSubject next = subject.withOffered(offered || offers)
-    .withOtherMatter(marked ? plan.text() : continued.map(StoredSubject::otherMatter).orElse(""))
-    .withStory(Stream.concat(sameStory.stream().flatMap(last -> last.story().stream()), Stream.of(plan.text()).filter(any -> !ModelGuard.isPrivate(plan.situation()) && !plan.storyOf(decision).isEmpty() && CommandPolicy.keepsWords(decision))).limit(MAX_PIECES).toList());
-return (offers ? offering(reply, decision) : reply).withState(result.after().withSubject(next));
-}
+        Optional<StoredSubject> sameStory = continued.filter(
+                last -> plan.subject() != null && !plan.subject().ours());
+        boolean marked = plan.marksOtherMatter(decision) && !result.reply().isEmpty();
+        boolean offered = sameStory.filter(StoredSubject::offered).isPresent();
+        boolean offers = marked && plan.suggestsOtherMatter() && !offered;
+        StoredSubject next = subject.withOffered(offered || offers)
+                .withOtherMatter(
+                        marked
+                                ? plan.text()
+                                : continued.map(StoredSubject::otherMatter).orElse(""))
+                .withStory(Stream.concat(
+                                sameStory.stream().flatMap(last -> last.story().stream()),
+                                Stream.of(plan.text())
+                                        .filter(any -> !ModelGuard.isPrivate(plan.situation())
+                                                && !plan.storyOf(decision).isEmpty()
+                                                && CommandPolicy.keepsWords(decision)))
+                        .limit(MAX_PIECES)
+                        .toList());
+        return (offers ? offering(reply, decision) : reply)
+                .withState(result.after().withSubject(next));
+    }
 
     /** A new report needs no memory, because its dialog or its ticket says when it was talked about. */
     private Optional<StoredSubject> subjectOf(Decision decision) {
@@ -73,7 +86,12 @@ return (offers ? offering(reply, decision) : reply).withState(result.after().wit
                 .or(() -> Optional.ofNullable(subject)
                         .map(other -> new StoredSubject(
                                 "",
-                                other instanceof Subject.OfFeature about ? about.question() : null, now, added, "", List.of(), false)));
+                                other instanceof Subject.OfFeature about ? about.question() : null,
+                                now,
+                                added,
+                                "",
+                                List.of(),
+                                false)));
     }
 
     private TurnResult shortened(TurnResult result) {

@@ -1,9 +1,9 @@
 package org.bandeng.conversation.state;
 
-import java.util.Objects;
-import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import lombok.With;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.notification.ChatQuestion;
@@ -20,11 +20,18 @@ import org.jspecify.annotations.Nullable;
  * @param offered whether a reply has offered 另一件事 for this subject
  */
 public record StoredSubject(
-        String ticket, @Nullable ChatQuestion question, Instant at, boolean added, @With String otherMatter, @With List<String> story, @With Boolean offered) {
+        String ticket,
+        @Nullable ChatQuestion question,
+        Instant at,
+        boolean added,
+        @With String otherMatter,
+        @With List<String> story,
+        @With Boolean offered) {
 
     public StoredSubject {
         // Both are missing in states that an earlier release stored.
-        story = List.copyOf(Objects.requireNonNullElse(story, List.of())); offered = Boolean.TRUE.equals(offered);
+        story = List.copyOf(Objects.requireNonNullElse(story, List.of()));
+        offered = Boolean.TRUE.equals(offered);
     }
 
     public Situation.Latest latest(Instant now) {

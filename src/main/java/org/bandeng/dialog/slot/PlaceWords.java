@@ -21,18 +21,22 @@ public final class PlaceWords {
     private static final String GROUNDS = "(?:球场|操场|广场(?!舞)|[小心]花园|[公乐]园|[凉岗]亭|游乐[场区]|泳池|喷泉|喷水池|人工湖|假山|会所|活动(?:室|中心)"
             + "|(?:门卫|传达|保安)室|停车场|车棚|驿站|垃圾[站房]|[泵电]房|公厕|主干道)";
 
-    private static final TextPattern SPOT = TextPattern.compile("(?:^|(?<![我住家现]|[我本][们正就人])在|发现|看[到见]|反映(?:一下)?+|(?=小区))"
-            + "(?:[今昨每][天晚早]|[早晚]上|[上中下]午|半夜|最近|现在|刚才|发现|反映(?:一下)?|投诉|举报|希望|建议|咨询|尤其|夜里|关于|导致|麻烦|就?是|[我咱]们?(?=小区))*+"
-            + "((?:小区[的里]?)?(?:(?:小区的?(?:[大正后侧]门|门[口外前]|[出入]{1,2}口|[东西南北][边侧])|[东西南北]{1,2}[大小侧]?门|大门(?=[外口])|" + NAME + "{0,4}?" + GROUNDS + ")"
-            + "(?:" + BESIDE + "|[口外里旁][面边]?)?|" + NAME + "{0,6}?" + LANDMARK + BESIDE + "|" + NAME + "{1,4}(?:路口|[园校][里旁]|[湖河池桥][旁边])))");
+    private static final TextPattern SPOT =
+            TextPattern.compile("(?:^|(?<![我住家现]|[我本][们正就人])在|发现|看[到见]|反映(?:一下)?+|(?=小区))"
+                    + "(?:[今昨每][天晚早]|[早晚]上|[上中下]午|半夜|最近|现在|刚才|发现|反映(?:一下)?|投诉|举报|希望|建议|咨询|尤其|夜里|关于|导致|麻烦|就?是|[我咱]们?(?=小区))*+"
+                    + "((?:小区[的里]?)?(?:(?:小区的?(?:[大正后侧]门|门[口外前]|[出入]{1,2}口|[东西南北][边侧])|[东西南北]{1,2}[大小侧]?门|大门(?=[外口])|"
+                    + NAME + "{0,4}?" + GROUNDS + ")"
+                    + "(?:" + BESIDE + "|[口外里旁][面边]?)?|" + NAME + "{0,6}?" + LANDMARK + BESIDE + "|" + NAME
+                    + "{1,4}(?:路口|[园校][里旁]|[湖河池桥][旁边])))");
 
     /** Every building has these. */
-    private static final TextPattern ANYWHERE = TextPattern.compile("楼|[栋幢层]|单元|电梯|走廊|过道|大[厅堂]|地下室|[我咱俺]们?家(?!孩|老|的?车)|家[里门]|屋"
-            + "|邻居|隔壁|对门|厨房|卫生间|卧室|客厅|阳台|马桶|地漏|洗[手菜碗]池");
+    private static final TextPattern ANYWHERE = TextPattern.compile(
+            "楼|[栋幢层]|单元|电梯|走廊|过道|大[厅堂]|地下室|[我咱俺]们?家(?!孩|老|的?车)|家[里门]|屋" + "|邻居|隔壁|对门|厨房|卫生间|卧室|客厅|阳台|马桶|地漏|洗[手菜碗]池");
 
     private static final TextPattern ROOM = TextPattern.compile("^[0-9]{1,2}0[1-9]室?$");
 
-    private static final TextPattern STATEMENT = TextPattern.compile("[了吗?？][啊呀]?$|不[敢能了好行]|没法|怎么|[很太挺]|[你您]们|尽快|[漏渗流滴扔传弄][下过]?来?的$");
+    private static final TextPattern STATEMENT =
+            TextPattern.compile("[了吗?？][啊呀]?$|不[敢能了好行]|没法|怎么|[很太挺]|[你您]们|尽快|[漏渗流滴扔传弄][下过]?来?的$");
 
     private PlaceWords() {}
 
@@ -61,12 +65,15 @@ public final class PlaceWords {
                 ? answer
                 : clauses.stream()
                         .map(clause -> isStory(clause) ? spotIn(clause) : clause)
-                        .filter(clause -> PlaceSlot.isSomewhere(clause) || !spotIn(clause).isEmpty())
+                        .filter(clause ->
+                                PlaceSlot.isSomewhere(clause) || !spotIn(clause).isEmpty())
                         .collect(Collectors.joining("，"));
     }
 
     private static boolean isStory(String clause) {
         return !AnswerPatterns.isUnknown(clause)
-                && (AnswerPatterns.describesProblem(clause) || PlaceSlot.isDetail(clause) || STATEMENT.occursIn(clause));
+                && (AnswerPatterns.describesProblem(clause)
+                        || PlaceSlot.isDetail(clause)
+                        || STATEMENT.occursIn(clause));
     }
 }

@@ -110,15 +110,18 @@ public record Clause(
     }
 
     public List<Clause> sentences() {
-    return once("sentences", () -> Clauses.sentences(text).stream().map(this::read).toList());
-}
+        return once(
+                "sentences",
+                () -> Clauses.sentences(text).stream().map(this::read).toList());
+    }
 
-/** Returns the first sentence of a long text with several, if that is a report by itself. */
-public Optional<Clause> opening() {
-    return Optional.of(sentences().get(0)).filter(first -> !isChat() && sentences().size() > 1 && first.mayBeReport());
-}
+    /** Returns the first sentence of a long text with several, if that is a report by itself. */
+    public Optional<Clause> opening() {
+        return Optional.of(sentences().get(0))
+                .filter(first -> !isChat() && sentences().size() > 1 && first.mayBeReport());
+    }
 
-public Clause first() {
+    public Clause first() {
         return parts().get(0);
     }
 
@@ -194,9 +197,9 @@ public Clause first() {
     }
 
     /** Returns whether it has a word such as 另外. Inside a long sentence, 还有 only goes on with the same matter. */
-public boolean announcesMatter() {
-    return isChat() ? has(Cue.CONNECTIVE) : sentences().stream().anyMatch(each -> each.beginsWith(Cue.CONNECTIVE));
-}
+    public boolean announcesMatter() {
+        return isChat() ? has(Cue.CONNECTIVE) : sentences().stream().anyMatch(each -> each.beginsWith(Cue.CONNECTIVE));
+    }
 
     /** Returns whether a word such as 另外, or the next item of a list, begins at a position. */
     public boolean announcesMatterAt(int at) {
@@ -349,11 +352,11 @@ public boolean announcesMatter() {
     }
 
     /** Returns whether nothing in it points to a category. */
-public boolean isUnlike(String script) {
-    return possibleCategories().noneMatch(possible -> possible.name().equals(script));
-}
+    public boolean isUnlike(String script) {
+        return possibleCategories().noneMatch(possible -> possible.name().equals(script));
+    }
 
-public Optional<Script> sureCategory() {
+    public Optional<Script> sureCategory() {
         return categories(Analysis.CONFIDENCE_THRESHOLD).findFirst();
     }
 

@@ -60,15 +60,17 @@ public record EarlierPlace(MessageReader reader, Place place, String detail, boo
     }
 
     /**
- * Gives the next report this place, if its words name a part of it or go on with 也.
- *
- * @param atOnce whether it follows the earlier report at once. It then needs no such words, and its receipt offers 改地点
- */
-public Input.Words next(Clause words, Input.Words request, boolean atOnce) {
+     * Gives the next report this place, if its words name a part of it or go on with 也.
+     *
+     * @param atOnce whether it follows the earlier report at once. It then needs no such words, and its receipt offers 改地点
+     */
+    public Input.Words next(Clause words, Input.Words request, boolean atOnce) {
         PlaceHint hint = words.hint();
         boolean announced = words.beginsWith(Cue.CONNECTIVE);
         boolean also = (announced ? words : words.first()).has(Cue.TOO);
-        boolean fits = atOnce || hasPartIn(words) || (also && (hint == PlaceHint.NONE || (hint == PlaceHint.GROUNDS && !isIndoors())));
+        boolean fits = atOnce
+                || hasPartIn(words)
+                || (also && (hint == PlaceHint.NONE || (hint == PlaceHint.GROUNDS && !isIndoors())));
         boolean atHome = reader.home() != null
                 && !words.place().named()
                 && (words.has(Cue.MY_HOME) || !(also || hint == PlaceHint.BESIDE || announced));

@@ -40,15 +40,18 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
     }
 
     /** Nothing less cuts a long text into several tickets. */
-public boolean hasCueOrPlace(Earlier earlier) {
-    return words.announcesMatter() || isElsewhere(earlier) || (isFurther() && isOtherKind(earlier) && !isBackground());
-}
+    public boolean hasCueOrPlace(Earlier earlier) {
+        return words.announcesMatter()
+                || isElsewhere(earlier)
+                || (isFurther() && isOtherKind(earlier) && !isBackground());
+    }
 
-private boolean isFurther() {
-    return isSure() && words.isChat() && words.has(Cue.ALSO);
-}
+    private boolean isFurther() {
+        return isSure() && words.isChat() && words.has(Cue.ALSO);
+    }
 
-private boolean isOwnReport(Earlier earlier) { return isFurther()
+    private boolean isOwnReport(Earlier earlier) {
+        return isFurther()
                 || (earlier.ours && probability >= Thresholds.LIKELY && isOtherKind(earlier) && isPlain())
                 || (isSureForItsLength(earlier)
                         && isOtherThing(earlier)
@@ -98,7 +101,9 @@ private boolean isOwnReport(Earlier earlier) { return isFurther()
 
     /** Longer words of the same kind tell the matter again. */
     private boolean isSureForItsLength(Earlier earlier) {
-        return words.isShort() ? isSure() : words.isChat() && probability >= Thresholds.IN_STORY && words.isUnlike(earlier.script);
+        return words.isShort()
+                ? isSure()
+                : words.isChat() && probability >= Thresholds.IN_STORY && words.isUnlike(earlier.script);
     }
 
     /** 拐角那儿最多，快来扫一下 names no thing and no fault, and does not begin with a problem. */

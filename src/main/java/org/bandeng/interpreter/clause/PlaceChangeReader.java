@@ -239,7 +239,9 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
 
     /** 我住3号楼 is then the late answer to the question for the place. */
     private boolean lacksBuilding() {
-        return known.place() == null && !script.equals("emergency") && PlaceWords.fitAnyBuilding(known.name().isEmpty() ? report : known.name());
+        return known.place() == null
+                && !script.equals("emergency")
+                && PlaceWords.fitAnyBuilding(known.name().isEmpty() ? report : known.name());
     }
 
     /** Returns whether the known place was taken from the stored home. */

@@ -1,6 +1,5 @@
 package org.bandeng.interpreter.clause;
 
-import org.bandeng.interpreter.Thresholds;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import org.bandeng.interpreter.AskedQuestion;
 import org.bandeng.interpreter.AskedQuestion.Topic;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.Labeller;
@@ -73,22 +73,32 @@ public record QuestionReader(Situation situation, Clause said) {
     }
 
     /**
- * Returns the questions of a story that want an answer. A long text has them only at its end, and one that the bot could not answer
- * must surely be meant as a question. Staff read the others in the ticket's text.
- */
-public List<AskedQuestion> inStory() {
-    List<AskedQuestion> all = read();
-    int end = said.isChat() ? -1 : besides(all, said).stream().filter(clause -> !clause.has(Cue.THANKS)).mapToInt(clause -> said.text().lastIndexOf(clause.text())).max().orElse(-1);
-    return all.stream().filter(question -> said.text().lastIndexOf(question.words()) > end && isPlain(question)).toList();
-}
+     * Returns the questions of a story that want an answer. A long text has them only at its end, and one that the bot could not answer
+     * must surely be meant as a question. Staff read the others in the ticket's text.
+     */
+    public List<AskedQuestion> inStory() {
+        List<AskedQuestion> all = read();
+        int end = said.isChat()
+                ? -1
+                : besides(all, said).stream()
+                        .filter(clause -> !clause.has(Cue.THANKS))
+                        .mapToInt(clause -> said.text().lastIndexOf(clause.text()))
+                        .max()
+                        .orElse(-1);
+        return all.stream()
+                .filter(question -> said.text().lastIndexOf(question.words()) > end && isPlain(question))
+                .toList();
+    }
 
-private boolean isPlain(AskedQuestion question) {
-    Clause words = said.read(question.words());
-    boolean vague = question.topic() == Topic.OTHER || (question.topic() == Topic.GENERAL && !isKnown(words));
-    return question.topic().isAboutOffice() || (said.isChat() && !vague) || ((said.isChat() || !vague) && total(learnedTopics(words)) >= Thresholds.IN_STORY);
-}
+    private boolean isPlain(AskedQuestion question) {
+        Clause words = said.read(question.words());
+        boolean vague = question.topic() == Topic.OTHER || (question.topic() == Topic.GENERAL && !isKnown(words));
+        return question.topic().isAboutOffice()
+                || (said.isChat() && !vague)
+                || ((said.isChat() || !vague) && total(learnedTopics(words)) >= Thresholds.IN_STORY);
+    }
 
-/** Returns the clauses that are none of the questions. */
+    /** Returns the clauses that are none of the questions. */
     public static List<Clause> besides(List<AskedQuestion> questions, Clause words) {
         return clauses(words)
                 .filter(clause -> questions.stream()

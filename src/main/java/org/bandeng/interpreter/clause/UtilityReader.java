@@ -83,11 +83,11 @@ public record UtilityReader(NotificationTexts texts) {
     }
 
     /** Returns whether the words name the outage of some utility. The 电 in 电话 names none. */
-public boolean namesAny(Clause said) {
-    return isAnyIn(said.text(), Stream.of(Utility.values()).flatMap(this::names));
-}
+    public boolean namesAny(Clause said) {
+        return isAnyIn(said.text(), Stream.of(Utility.values()).flatMap(this::names));
+    }
 
-/** Only one place is read from a text, and a notice may cover just that one. */
+    /** Only one place is read from a text, and a notice may cover just that one. */
     private boolean namesSeveralBuildings(String text) {
         return LISTED_NUMBERS.occursIn(text)
                 || words("outage-buildings").anyMatch(word -> text.indexOf(word) != text.lastIndexOf(word));

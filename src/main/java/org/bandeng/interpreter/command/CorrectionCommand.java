@@ -32,8 +32,8 @@ public sealed interface CorrectionCommand extends Command {
     }
 
     /** Replaces an unsure category by the one that the story has come to vote for. */
-record ReplaceCategory(KnownTicket ticket, String script, String title) implements CorrectionCommand {}
+    record ReplaceCategory(KnownTicket ticket, String script, String title) implements CorrectionCommand {}
 
-/** Passes on a corrected place that the directory does not have. */
+    /** Passes on a corrected place that the directory does not have. */
     record UnknownPlace(KnownTicket ticket, String note) implements CorrectionCommand {}
 }

@@ -73,9 +73,10 @@ public sealed interface GeneralCommand extends Command {
             /** The notice comes before the usual reply. */
             MENTION,
             /** The notice, or the words that there is none, come before the usual reply. */
-            MENTION_OR_DENY, LIST,
-/** A question that names no supply. It is about outages only if one concerns the sender. */
-LIST_IF_ANNOUNCED
+            MENTION_OR_DENY,
+            LIST,
+            /** A question that names no supply. It is about outages only if one concerns the sender. */
+            LIST_IF_ANNOUNCED
         }
     }
 
@@ -110,9 +111,9 @@ LIST_IF_ANNOUNCED
      */
     record PassOn(String notice) implements GeneralCommand {
 
-/** The notice for words that their subject has got already. */
-public static final String BESIDE_NOTE = "passed-on-too";
-}
+        /** The notice for words that their subject has got already. */
+        public static final String BESIDE_NOTE = "passed-on-too";
+    }
 
     /** Holds nothing that the bot can read, such as a link or a placeholder of WeChat. */
     record Unreadable() implements GeneralCommand {}

@@ -125,7 +125,10 @@ record CommandAnswer(List<List<Label>> readings, Map<String, Script> scripts, Ma
 
     /** Returns empty if the text leaves no choice, or lacks the placeholder. */
     private static Optional<String> placeIn(String text, String placeholder, Masker masker) {
-        List<String> named = PLACE.matcher(masker.mask(text)).results().map(MatchResult::group).toList();
+        List<String> named = PLACE.matcher(masker.mask(text))
+                .results()
+                .map(MatchResult::group)
+                .toList();
         return named.stream()
                 .filter(place -> named.size() > 1 && place.contains(placeholder))
                 .findFirst()
@@ -136,7 +139,10 @@ record CommandAnswer(List<List<Label>> readings, Map<String, Script> scripts, Ma
     Command located(Command command, MessageReader reader) {
         return command instanceof DialogCommand.Start start && !places.isEmpty()
                 ? DialogCommand.Start.of(
-                        start.requests().stream().map(each -> located(each, reader)).toList(), start.replaces())
+                        start.requests().stream()
+                                .map(each -> located(each, reader))
+                                .toList(),
+                        start.replaces())
                 : command;
     }
 
@@ -151,7 +157,8 @@ record CommandAnswer(List<List<Label>> readings, Map<String, Script> scripts, Ma
     /** A bare unit or room lies in the building that the whole report names. */
     private static PlaceMatch completed(String words, PlaceMatch whole, MessageReader reader) {
         Place around = whole.isOne() ? reader.placeWithId(whole.one().value()) : null;
-        PlaceMatch own = reader.words(words, "", around == null ? null : reader.buildingOf(around)).place();
+        PlaceMatch own = reader.words(words, "", around == null ? null : reader.buildingOf(around))
+                .place();
         if (own.named()) {
             return own;
         }

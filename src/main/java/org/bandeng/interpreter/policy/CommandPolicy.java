@@ -1,18 +1,18 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.command.CorrectionCommand;
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.reading.Interpretation;
@@ -75,11 +75,11 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
     }
 
     /** Returns whether the message is likely enough to be another matter to spend a story's one hint on it. */
-public boolean suggestsOtherMatter() {
-    return new SubjectRule(Turn.of(situation, message, readings)).suggestsOther();
-}
+    public boolean suggestsOtherMatter() {
+        return new SubjectRule(Turn.of(situation, message, readings)).suggestsOther();
+    }
 
-/** Returns whether the best guess is weak, or is about words that fit no category. */
+    /** Returns whether the best guess is weak, or is about words that fit no category. */
     public boolean isUnsure() {
         Turn turn = Rule.NAMED_TICKET.applyTo(Turn.of(situation, message, readings));
         Interpretation best = turn.readings().best().orElse(null);
@@ -104,19 +104,24 @@ public boolean suggestsOtherMatter() {
     }
 
     /** Returns the ticket whose text gets the whole message, because a decision leaves it in that ticket's story. */
-public Optional<KnownTicket> storyOf(Decision decision) {
-    return new StoryRule(Turn.of(situation, message, readings).withDecision(decision)).ticket();
-}
+    public Optional<KnownTicket> storyOf(Decision decision) {
+        return new StoryRule(Turn.of(situation, message, readings).withDecision(decision)).ticket();
+    }
 
-/** Returns whether a decision only adds the words to their subject. */
+    /** Returns whether a decision only adds the words to their subject. */
     public static boolean onlyAdds(Decision decision) {
-        return decision instanceof Decision.Execute && decision.any(SubjectRule::adds) && decision.all(command -> SubjectRule.adds(command) || command.equals(UnknownWords.FOR_STAFF));
+        return decision instanceof Decision.Execute
+                && decision.any(SubjectRule::adds)
+                && decision.all(command -> SubjectRule.adds(command) || command.equals(UnknownWords.FOR_STAFF));
     }
 
     /** Returns whether a decision leaves the words with their subject, also if it urges, raises or answers something for them. */
     public static boolean keepsWords(Decision decision) {
         return decision instanceof Decision.Execute
-                && decision.all(command -> SubjectRule.adds(command) || command.equals(UnknownWords.FOR_STAFF) || command.is(CorrectionCommand.ReplaceCategory.class,
+                && decision.all(command -> SubjectRule.adds(command)
+                        || command.equals(UnknownWords.FOR_STAFF)
+                        || command.is(
+                                CorrectionCommand.ReplaceCategory.class,
                                 FollowUpCommand.Urge.class,
                                 FollowUpCommand.RaisePriority.class,
                                 FollowUpCommand.AskAbout.class));

@@ -100,7 +100,8 @@ record ConfirmationRules(Turn turn) {
                     Confirmation.of(Kind.ABANDON, List.of(), cancel.words().text()));
         }
         if (command instanceof FollowUpCommand.Restore restore
-                && (turn.isChosen() || turn.readings().probabilityOf(FollowUpCommand.Restore.class) < Thresholds.SURE)) {
+                && (turn.isChosen()
+                        || turn.readings().probabilityOf(FollowUpCommand.Restore.class) < Thresholds.SURE)) {
             return Optional.of(Confirmation.of(
                     Kind.RESTORE,
                     List.of(restore.ticket().number()),

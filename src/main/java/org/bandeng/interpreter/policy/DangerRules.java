@@ -94,9 +94,8 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
         Decision ordinary = turn.decision();
         Optional<DangerSigns.Sign> sign = message.dangerSign().filter(any -> !isEnquiryAfterHearsay());
         // A language model can cause this question, but no alarm.
-        boolean suspected = sign.isPresent()
-                || !message.alarm().isEmpty()
-                || readings.probabilityOf(Verb.RAISE_ALARM) > 0;
+        boolean suspected =
+                sign.isPresent() || !message.alarm().isEmpty() || readings.probabilityOf(Verb.RAISE_ALARM) > 0;
         if (!suspected
                 || situation.isInDanger()
                 || ordinary.has(GeneralCommand.Deny.class, EmergencyCommand.class)

@@ -1,6 +1,5 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.UtilityReader;
@@ -122,12 +122,20 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
     }
 
     /** 还要停多久 names no supply, so it needs a notice and no other subject. A number to call back must reach a person. */
-private List<Decision> listing(PlaceMatch place) {
-boolean named = utilities.namesAny(said);
-boolean otherSubject = turn.subject() instanceof Subject.OfFeature about ? !OutageOffer.is(about.question()) : turn.subject() != null;
-return (!named && otherSubject) || said.hasPersonalData() || said.has(QuestionForms.ONLY_ASKED) || (place.named() && !place.isOne())
+    private List<Decision> listing(PlaceMatch place) {
+        boolean named = utilities.namesAny(said);
+        boolean otherSubject = turn.subject() instanceof Subject.OfFeature about
+                ? !OutageOffer.is(about.question())
+                : turn.subject() != null;
+        return (!named && otherSubject)
+                        || said.hasPersonalData()
+                        || said.has(QuestionForms.ONLY_ASKED)
+                        || (place.named() && !place.isOne())
                 ? List.of()
-                : List.of(Decision.of(new Outage(named ? Outage.Kind.LIST : Outage.Kind.LIST_IF_ANNOUNCED, null, place.isOne() ? place.one() : UNKNOWN_PLACE)));
+                : List.of(Decision.of(new Outage(
+                        named ? Outage.Kind.LIST : Outage.Kind.LIST_IF_ANNOUNCED,
+                        null,
+                        place.isOne() ? place.one() : UNKNOWN_PLACE)));
     }
 
     private boolean isQuestion(Command command) {

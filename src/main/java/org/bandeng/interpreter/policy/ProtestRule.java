@@ -43,7 +43,13 @@ record ProtestRule(Turn turn, Situation situation, Clause said, Decision decisio
                         .filter(ticket -> ticket.isOpen() && !ticket.isAssigned() && ticket.isInTalk())
                         .findFirst()
                         .filter(ticket -> !ticket.urgent() && !ticket.visit().awaitsSender())
-                        .filter(any ->  (said.isChat() || !turn.isInStory() || decision.has(FollowUpCommand.RaisePriority.class, FollowUpCommand.Urge.class, FollowUpCommand.Complain.class)) && !decision.mayDecline()
+                        .filter(any -> (said.isChat()
+                                        || !turn.isInStory()
+                                        || decision.has(
+                                                FollowUpCommand.RaisePriority.class,
+                                                FollowUpCommand.Urge.class,
+                                                FollowUpCommand.Complain.class))
+                                && !decision.mayDecline()
                                 && !decision.has(EmergencyCommand.class, GeneralCommand.Deny.class))
                         .filter(ticket -> said.protest() != DeadlineProtest.NONE
                                 && (only == null || !isOtherMatter(only, ticket)))

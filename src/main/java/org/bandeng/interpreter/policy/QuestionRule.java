@@ -47,8 +47,8 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
 
     static Decision apply(Turn turn) {
         Decision decision = turn.decision();
-        List<AskedQuestion> questions = mayHoldMore(turn) && mayApply(decision, turn.situation()) ? questionsIn(turn)
-                : List.of();
+        List<AskedQuestion> questions =
+                mayHoldMore(turn) && mayApply(decision, turn.situation()) ? questionsIn(turn) : List.of();
         QuestionRule rule = new QuestionRule(turn, turn.situation(), turn.said(), questions);
         // Once the ticket is known, its script answers or passes the words on.
         return questions.isEmpty() || (decision instanceof Decision.Clarify && !rule.isAboutOffice())
@@ -57,12 +57,14 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
     }
 
     private static List<AskedQuestion> questionsIn(Turn turn) {
-    QuestionReader reader = new QuestionReader(turn.situation(), turn.said());
-    // What a language model has called a remark asks nothing.
-    return turn.isChosen() && (turn.isAside() || turn.decision().all(Command::isNote)) ? List.of() : turn.isInStory() ? reader.inStory() : reader.read();
-}
+        QuestionReader reader = new QuestionReader(turn.situation(), turn.said());
+        // What a language model has called a remark asks nothing.
+        return turn.isChosen() && (turn.isAside() || turn.decision().all(Command::isNote))
+                ? List.of()
+                : turn.isInStory() ? reader.inStory() : reader.read();
+    }
 
-/** Of exact words, only the answer that gives a place can say something besides. */
+    /** Of exact words, only the answer that gives a place can say something besides. */
     static boolean mayHoldMore(Turn turn) {
         return !turn.isExact()
                 || (turn.decision().has(DialogCommand.Answer.class)
@@ -171,7 +173,8 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
             return Optional.of(command).filter(asks -> !hasBetterAnswer(asks));
         }
         if (command instanceof DialogCommand.Start start) {
-            return Optional.of(command).filter(any -> isReport(start) ? turn.isChosen() || !onlyAsks(start) : !isSmallTalk(start));
+            return Optional.of(command)
+                    .filter(any -> isReport(start) ? turn.isChosen() || !onlyAsks(start) : !isSmallTalk(start));
         }
         return (isAboutOffice() && rest(said.words()).isEmpty())
                         || (command.is(NO_ANSWER)
@@ -240,17 +243,22 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
         }
         if (command instanceof DialogCommand.Start start) {
             // A receipt says that it is registered. An office's own script for these words is its answer.
-            return isReport(start) ? topic == Topic.REGISTERED || isGrievance(question) : overlap(start.request(), question);
+            return isReport(start)
+                    ? topic == Topic.REGISTERED || isGrievance(question)
+                    : overlap(start.request(), question);
         }
         return command instanceof GeneralCommand.Ask ask ? overlap(ask.question(), question) : covers(command, topic);
     }
 
     /** 补贴咋没到账 is the report itself, which no standard answer settles. */
-private boolean isGrievance(AskedQuestion question) {
-    return List.of(Topic.GENERAL, Topic.OTHER).contains(question.topic()) && said.isReport() && !clause(question).has(QuestionForms.PRICE) && clause(question).mayBeReport();
-}
+    private boolean isGrievance(AskedQuestion question) {
+        return List.of(Topic.GENERAL, Topic.OTHER).contains(question.topic())
+                && said.isReport()
+                && !clause(question).has(QuestionForms.PRICE)
+                && clause(question).mayBeReport();
+    }
 
-/** Returns whether the reply to a command that asks nothing answers the topic anyway. */
+    /** Returns whether the reply to a command that asks nothing answers the topic anyway. */
     private boolean covers(Command command, Topic topic) {
         if (command instanceof FollowUpCommand.Comment comment) {
             return comment.reply().equals("anonymous") && topic == Topic.PRIVACY;
@@ -303,7 +311,8 @@ private boolean isGrievance(AskedQuestion question) {
         return (said.has(QuestionForms.NEWS)
                         || (!report.request().place().named()
                                 && !report.request().today()))
-                && (said.has(QuestionForms.NEWS) || said.has(QuestionForms.PRICE) || !said.isReport()) && !turn.starts(report, Script::hasFewExamples)
+                && (said.has(QuestionForms.NEWS) || said.has(QuestionForms.PRICE) || !said.isReport())
+                && !turn.starts(report, Script::hasFewExamples)
                 && !said.read(report.request()).isTaught()
                 && !namesProblem();
     }

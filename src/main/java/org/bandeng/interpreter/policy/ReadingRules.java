@@ -1,13 +1,13 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.clause.Clause;
-import java.util.function.Predicate;
-import org.bandeng.interpreter.command.DialogCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
@@ -23,7 +23,9 @@ record ReadingRules(Turn turn, Readings readings) {
     private static final Class<?>[] HIDING = {
         FollowUpCommand.Comment.class,
         FollowUpCommand.Schedule.class,
-        GeneralCommand.Ask.class, GeneralCommand.SetHome.class, GeneralCommand.MessageToStaff.class,
+        GeneralCommand.Ask.class,
+        GeneralCommand.SetHome.class,
+        GeneralCommand.MessageToStaff.class,
         GeneralCommand.Feature.class
     };
 
@@ -83,32 +85,50 @@ record ReadingRules(Turn turn, Readings readings) {
             return turn.reading(readings.preferring(readings.labelled(Label::isReport)));
         }
         if (statesGrievance()) {
-    return turn.reading(new Readings(new CommandBuilder(turn.situation(), turn.message())
-        .build(List.of(new Label(Verb.START, "", "", turn.said().text())), turn.said().sentences().get(0).probability(Label::isReport)).stream().toList()));
-}
-return turn.withDecision(turn.decision() .map(command -> command instanceof GeneralCommand.SetHome home
+            return turn.reading(new Readings(new CommandBuilder(turn.situation(), turn.message())
+                            .build(
+                                    List.of(new Label(
+                                            Verb.START, "", "", turn.said().text())),
+                                    turn.said().sentences().get(0).probability(Label::isReport))
+                            .stream()
+                            .toList()));
+        }
+        return turn.withDecision(turn.decision()
+                .map(command -> command instanceof GeneralCommand.SetHome home
                                 && home.ticket().isEmpty()
                         ? turn.reports().problemIn(home.words()).orElse(command)
                         : command));
     }
 
     /** Words that say what is wrong are never only an enquiry. A long text is a report if its first sentence is one. */
-private boolean statesGrievance() {
-    List<Clause> sentences = turn.said().sentences();
-    return turn.decision().all(command -> command.is(GeneralCommand.Ask.class, GeneralCommand.Complain.class, GeneralCommand.Unclear.class, GeneralCommand.ListTickets.class))
-            && !turn.isInStory() && !turn.said().isChat() && sentences.size() > 1 && sentences.get(0).mayBeReport();
-}
-
-/** Marks a report for today if that is likely enough. A story is judged by its first sentence, as it is when it comes in pieces. */
-Decision forToday() {
-    if (!(turn.decision().only() instanceof DialogCommand.Start start) || start.requests().size() > 1 || !turn.startsReport()) {
-        return turn.decision();
+    private boolean statesGrievance() {
+        List<Clause> sentences = turn.said().sentences();
+        return turn.decision()
+                        .all(command -> command.is(
+                                GeneralCommand.Ask.class,
+                                GeneralCommand.Complain.class,
+                                GeneralCommand.Unclear.class,
+                                GeneralCommand.ListTickets.class))
+                && !turn.isInStory()
+                && !turn.said().isChat()
+                && sentences.size() > 1
+                && sentences.get(0).mayBeReport();
     }
-    Predicate<Label> today = label -> label.isReport() && (label.kind().equals("today") || label.isOutage());
-    double whole = readings.labelled(today).total();
-    boolean pressing = turn.said().opening()
-            .map(first -> whole >= Thresholds.IN_STORY || first.probability(today) >= Thresholds.MAYBE_TODAY * first.probability(Label::isReport))
-            .orElse(start.request().today() || whole > Thresholds.MAYBE_TODAY * readings.ofReport());
-    return Decision.of(new DialogCommand.Start(start.request().forToday(pressing), start.replaces()));
-}
+
+    /** Marks a report for today if that is likely enough. A story is judged by its first sentence, as it is when it comes in pieces. */
+    Decision forToday() {
+        if (!(turn.decision().only() instanceof DialogCommand.Start start)
+                || start.requests().size() > 1
+                || !turn.startsReport()) {
+            return turn.decision();
+        }
+        Predicate<Label> today = label -> label.isReport() && (label.kind().equals("today") || label.isOutage());
+        double whole = readings.labelled(today).total();
+        boolean pressing = turn.said()
+                .opening()
+                .map(first -> whole >= Thresholds.IN_STORY
+                        || first.probability(today) >= Thresholds.MAYBE_TODAY * first.probability(Label::isReport))
+                .orElse(start.request().today() || whole > Thresholds.MAYBE_TODAY * readings.ofReport());
+        return Decision.of(new DialogCommand.Start(start.request().forToday(pressing), start.replaces()));
+    }
 }

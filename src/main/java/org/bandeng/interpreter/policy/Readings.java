@@ -68,7 +68,8 @@ record Readings(List<Interpretation> all) {
         return probabilityOf(command -> command.is(types));
     }
 
-    double probabilityOf(Predicate<Command> wanted) { return counted().all.stream()
+    double probabilityOf(Predicate<Command> wanted) {
+        return counted().all.stream()
                 .filter(reading -> reading.commands().stream().anyMatch(wanted))
                 .mapToDouble(Interpretation::probability)
                 .sum();
@@ -83,19 +84,19 @@ record Readings(List<Interpretation> all) {
     }
 
     /** Returns how much of the probability the readings with such a label have. */
-double shareOf(Predicate<Label> wanted) {
-    return labelled(wanted).total() / Math.max(counted().total(), Double.MIN_NORMAL);
-}
+    double shareOf(Predicate<Label> wanted) {
+        return labelled(wanted).total() / Math.max(counted().total(), Double.MIN_NORMAL);
+    }
 
-/** Returns whether the best reading is a language model's choice. */
-boolean isChosen() {
-    return best().filter(Interpretation::chosen).isPresent();
-}
+    /** Returns whether the best reading is a language model's choice. */
+    boolean isChosen() {
+        return best().filter(Interpretation::chosen).isPresent();
+    }
 
-/** The guesses behind a language model's choice count only once its handler has declined. */
-private Readings counted() {
-    return isChosen() ? where(Interpretation::chosen) : this;
-}
+    /** The guesses behind a language model's choice count only once its handler has declined. */
+    private Readings counted() {
+        return isChosen() ? where(Interpretation::chosen) : this;
+    }
 
     /** Returns the readings that have such a label. */
     Readings labelled(Predicate<Label> wanted) {

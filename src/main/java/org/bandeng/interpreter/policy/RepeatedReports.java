@@ -31,7 +31,8 @@ record RepeatedReports(Turn turn, Situation situation, Clause said) {
         return sentTwice()
                 .map(ticket -> Decision.of(new FollowUpCommand.Urge(ticket, said.words())))
                 .orElseGet(() -> turn.decision()
-                        .flatMap(command -> command instanceof DialogCommand.Start start && !turn.isChosen() ? withoutRepeats(start)
+                        .flatMap(command -> command instanceof DialogCommand.Start start && !turn.isChosen()
+                                ? withoutRepeats(start)
                                 : command instanceof DialogCommand.Answer answer
                                         ? afterAnswer(answer)
                                         : Stream.of(command)));

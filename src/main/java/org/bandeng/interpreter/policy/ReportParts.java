@@ -1,6 +1,5 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.Thresholds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Clause.Problem;
 import org.bandeng.interpreter.clause.NewMatter;
@@ -38,7 +38,9 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
         List<Command> commands = new ArrayList<>(decision.commands());
         commands.removeIf(command -> framing(command).isPresent());
         commands.set(commands.indexOf(start), counted(start, framing, commands.size() == 1));
-        if (turn.situation().dialog().top() == null && said.isChat() && framing.stream().anyMatch(words -> said.read(words).isAnger())) {
+        if (turn.situation().dialog().top() == null
+                && said.isChat()
+                && framing.stream().anyMatch(words -> said.read(words).isAnger())) {
             commands.add(0, new GeneralCommand.Inform("apology"));
         }
         return decision.withCommands(commands);
@@ -54,7 +56,10 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
                     .filter(words -> !said.isChat() || !said.read(words).mayBeReport());
         }
         return command instanceof GeneralCommand.Ask ask
-                ? Optional.of(ask.question()).filter(words -> said.read(words).isAnger() || (!said.isChat() && !said.read(words).announcesMatter())) : Optional.empty();
+                ? Optional.of(ask.question())
+                        .filter(words -> said.read(words).isAnger()
+                                || (!said.isChat() && !said.read(words).announcesMatter()))
+                : Optional.empty();
     }
 
     private Command counted(DialogCommand.Start start, List<Input.Words> framing, boolean alone) {
@@ -63,7 +68,9 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
         Input.Words first = matters.get(0);
         if (matters.size() == 1 && alone && !start.replaces() && (given.size() > 1 || !framing.isEmpty())) {
             Input.Words whole = atNamedPlace(first.withText(said.text()), said.words());
-matters.set(0, said.sentences().size() > 1 ? whole.forScript(turn.reports().category(said.text())) : whole);
+            matters.set(
+                    0,
+                    said.sentences().size() > 1 ? whole.forScript(turn.reports().category(said.text())) : whole);
         } else if (!framing.isEmpty()) {
             matters.set(0, first.withText(inOrder(Stream.concat(Stream.of(first), framing.stream()))));
         }
@@ -97,9 +104,18 @@ matters.set(0, said.sentences().size() > 1 ? whole.forScript(turn.reports().cate
         NewMatter.Earlier earlier =
                 new NewMatter.Earlier(before.script(), before.text(), NewMatter.placeIn(before), false);
         NewMatter evidence = new NewMatter(words, part.at(words.place()), words.probability(Label::isReport));
-// One ticket loses no words, while a needless second one sends somebody out for nothing.
-boolean several = turn.readings().where(reading -> reading.labels().stream().filter(Label::isReport).count() > 1).total() >= Thresholds.TO_ACT;
-return several && (said.announcesMatterAt(Math.max(1, words.start())) || (said.isChat() ? evidence.leaves(earlier) : evidence.hasCueOrPlace(earlier))); }
+        // One ticket loses no words, while a needless second one sends somebody out for nothing.
+        boolean several = turn.readings()
+                        .where(reading -> reading.labels().stream()
+                                        .filter(Label::isReport)
+                                        .count()
+                                > 1)
+                        .total()
+                >= Thresholds.TO_ACT;
+        return several
+                && (said.announcesMatterAt(Math.max(1, words.start()))
+                        || (said.isChat() ? evidence.leaves(earlier) : evidence.hasCueOrPlace(earlier)));
+    }
 
     private Input.Words with(Input.Words matter, Input.Words part) {
         return atNamedPlace(matter.withText(inOrder(Stream.of(matter, part))), part);
@@ -135,7 +151,8 @@ return several && (said.announcesMatterAt(Math.max(1, words.start())) || (said.i
     /** A category that people mention in passing counts only if a clause names a problem of it. */
     private Input.Words categorized(Input.Words request) {
         if (!turn.situation().isScript(request.script(), script -> script.head().inPassing())
-                || said.read(request).parts().size() < 2 || said.read(request).opening().isPresent()) {
+                || said.read(request).parts().size() < 2
+                || said.read(request).opening().isPresent()) {
             return request;
         }
         List<Problem> named = Problems.in(said.read(request));

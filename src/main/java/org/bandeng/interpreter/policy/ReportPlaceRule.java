@@ -1,7 +1,5 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.command.Repair;
-import org.bandeng.interpreter.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,12 +8,14 @@ import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.EarlierPlace;
 import org.bandeng.interpreter.clause.PlaceHint;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.Repair;
 
 /** Settles the place of a new report whose own words name no building or spot, from what was said beside or before them. */
 record ReportPlaceRule(Turn turn, Situation situation, Clause said, MessageReader reader) {
@@ -25,9 +25,9 @@ record ReportPlaceRule(Turn turn, Situation situation, Clause said, MessageReade
     }
 
     Decision apply() {
-if (turn.isExact() && !said.isListed(Repair.OTHER_MATTER)) {
-    return turn.decision();
-}
+        if (turn.isExact() && !said.isListed(Repair.OTHER_MATTER)) {
+            return turn.decision();
+        }
         return turn.decision().map(command -> command instanceof DialogCommand.Start start ? located(start) : command);
     }
 
@@ -93,7 +93,8 @@ if (turn.isExact() && !said.isListed(Repair.OTHER_MATTER)) {
                     : guessed(request);
         }
         Input.Words located = EarlierPlace.inTalk(situation, reader)
-                .map(earlier -> earlier.next(words, request, turn.subject() instanceof Subject.OfTicket about && !about.ours()))
+                .map(earlier ->
+                        earlier.next(words, request, turn.subject() instanceof Subject.OfTicket about && !about.ours()))
                 .orElse(request);
         // A street lamp is not in the resident's flat.
         return !located.place().named()

@@ -17,8 +17,7 @@ public enum Rule implements Coded {
     AWAITED_TEXT(Scope.ALL, turn -> turn.reading(new ReadingRules(turn).withAwaitedText())),
     OUTAGE_OFFER(Scope.ALL, turn -> new ReadingRules(turn).withOutageOffer()),
     MAYBE_REPORT(Scope.LEARNED, turn -> new ReadingRules(turn).asReport()),
-    
-    
+
     ALARM(Scope.ALL, DangerRules::new, DangerRules::alarm),
     THRESHOLD(Scope.GUESS, ThresholdRule::new, ThresholdRule::apply),
     STATED_RATING(Scope.GUESS, StatedRating::new, StatedRating::apply),
@@ -26,7 +25,8 @@ public enum Rule implements Coded {
     WHICH_TICKET(Scope.ALL, ConfirmationRules::new, ConfirmationRules::whichTicket),
     MERGE(Scope.GUESSED_MATTER, SeveralTickets::new, SeveralTickets::merge),
     OTHER_PROBLEM(Scope.LEARNED_MATTER, CorrectedProblems::new, CorrectedProblems::apply),
-    REPORT_PARTS(Scope.LEARNED_MATTER, ReportParts::new, ReportParts::apply), MAYBE_TODAY(Scope.LEARNED, ReadingRules::new, ReadingRules::forToday),
+    REPORT_PARTS(Scope.LEARNED_MATTER, ReportParts::new, ReportParts::apply),
+    MAYBE_TODAY(Scope.LEARNED, ReadingRules::new, ReadingRules::forToday),
     REPEATED_REPORT(Scope.MATTER, RepeatedReports::new, RepeatedReports::apply),
     POLITE_WORDS(Scope.LEARNED_MATTER, ToneRules::new, ToneRules::politeness),
     ALL_TICKETS(Scope.MATTER, SeveralTickets::new, SeveralTickets::forAll),
@@ -48,7 +48,7 @@ public enum Rule implements Coded {
     TODAY(Scope.ALL, TodayRule::new, TodayRule::apply),
     PARKING(Scope.ALL, ParkingRule::new, ParkingRule::apply),
     STORY(Scope.GUESSED_MATTER, StoryRule::new, StoryRule::apply),
-OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
+    OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
     FEATURE_SUBJECT(Scope.ALL, FeatureSubject::apply),
     UNKNOWN_WORDS(Scope.ALL, UnknownWords::new, UnknownWords::apply),
     ALARM_GUARD(Scope.ALL, AlarmGuard::apply);
@@ -62,8 +62,9 @@ OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
         /** Words about the sender's reports, and not about an emergency, a job or a feature's question. */
         MATTER,
         GUESSED_MATTER,
-/** A guess of the learned model. A language model's choice needs no repair. */
-LEARNED, LEARNED_MATTER;
+        /** A guess of the learned model. A language model's choice needs no repair. */
+        LEARNED,
+        LEARNED_MATTER;
 
         boolean covers(Turn turn) {
             return switch (this) {
@@ -76,8 +77,8 @@ LEARNED, LEARNED_MATTER;
                             && !turn.decision().has(EmergencyCommand.class, GeneralCommand.AnswerFeature.class)
                             && !turn.said().isListed(Repair.OTHER_MATTER);
                 case GUESSED_MATTER -> !turn.isExact() && MATTER.covers(turn);
-case LEARNED -> !turn.isChosen() && GUESS.covers(turn);
-case LEARNED_MATTER -> !turn.isChosen() && GUESSED_MATTER.covers(turn);
+                case LEARNED -> !turn.isChosen() && GUESS.covers(turn);
+                case LEARNED_MATTER -> !turn.isChosen() && GUESSED_MATTER.covers(turn);
             };
         }
     }

@@ -1,19 +1,20 @@
 package org.bandeng.interpreter.policy;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.bandeng.dialog.Script;
-import org.bandeng.interpreter.command.Command;
-import org.bandeng.interpreter.command.FollowUpCommand;
-import org.bandeng.interpreter.command.CorrectionCommand;
-import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.clause.Clause;
-import java.util.Optional;
-import org.bandeng.interpreter.command.EmergencyCommand;
-import java.util.List;
-import java.util.ArrayList;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
-import org.bandeng.interpreter.KnownTicket;
-import java.util.stream.Stream;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+
 /** Keeps a story whole: a report has all the words of its messages, and each piece votes for its category. */
 record StoryRule(Turn turn, Clause said, Decision decision) {
 
@@ -22,9 +23,13 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
     }
 
     Decision apply() {
-        Decision whole = decision.commands().stream().filter(StoryRule::takesWords).count() == 1 ? decision.map(this::withAllWords) : decision;
+        Decision whole =
+                decision.commands().stream().filter(StoryRule::takesWords).count() == 1
+                        ? decision.map(this::withAllWords)
+                        : decision;
         return ticket().flatMap(this::otherCategory)
-                .map(replace -> whole.withCommands(Stream.concat(whole.commands().stream(), Stream.of(replace)).toList()))
+                .map(replace -> whole.withCommands(Stream.concat(whole.commands().stream(), Stream.of(replace))
+                        .toList()))
                 .orElse(whole);
     }
 
@@ -33,8 +38,13 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
         if (!(turn.subject() instanceof Subject.OfTicket about) || about.ours() || turn.isExact() || turn.withStaff()) {
             return Optional.empty();
         }
-        boolean otherMatter = decision instanceof Decision.Clarify || turn.startsReport()
-                || decision.has(EmergencyCommand.class, GeneralCommand.Feature.class, GeneralCommand.AnswerFeature.class, GeneralCommand.Work.class)
+        boolean otherMatter = decision instanceof Decision.Clarify
+                || turn.startsReport()
+                || decision.has(
+                        EmergencyCommand.class,
+                        GeneralCommand.Feature.class,
+                        GeneralCommand.AnswerFeature.class,
+                        GeneralCommand.Work.class)
                 || (decision.has(GeneralCommand.Ask.class) && said.announcesMatter());
         return Optional.of(about.ticket())
                 .filter(ticket -> !otherMatter && ticket.isOwn() && ticket.status() == KnownTicket.Status.DISPATCHED)
@@ -43,15 +53,23 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
 
     /** Returns whether a command brings its part of the message to a report, a ticket or a feature. */
     private static boolean takesWords(Command command) {
-        return command.is(DialogCommand.class, FollowUpCommand.class, GeneralCommand.Ask.class, GeneralCommand.Complain.class);
+        return command.is(
+                DialogCommand.class, FollowUpCommand.class, GeneralCommand.Ask.class, GeneralCommand.Complain.class);
     }
 
     private Command withAllWords(Command command) {
-        if (command instanceof DialogCommand.Start start && turn.startsReport(start) && start.requests().size() == 1 && said.contains(start.request().text()) && !(decision instanceof Decision.Confirm)) {
+        if (command instanceof DialogCommand.Start start
+                && turn.startsReport(start)
+                && start.requests().size() == 1
+                && said.contains(start.request().text())
+                && !(decision instanceof Decision.Confirm)) {
             return new DialogCommand.Start(start.request().withText(said.text()), start.replaces());
         }
         // Any other question than one for the progress may get no answer, and then adds itself to the report.
-        return command instanceof DialogCommand.AddDetail detail && decision.each(GeneralCommand.AnswerQuestions.class).flatMap(asked -> asked.questions().stream()).allMatch(question -> question.topic().isAboutProgress())
+        return command instanceof DialogCommand.AddDetail detail
+                        && decision.each(GeneralCommand.AnswerQuestions.class)
+                                .flatMap(asked -> asked.questions().stream())
+                                .allMatch(question -> question.topic().isAboutProgress())
                 ? new DialogCommand.AddDetail(detail.words().withText(said.text()))
                 : command;
     }
@@ -63,12 +81,19 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
         }
         List<String> pieces = new ArrayList<>(List.of(ticket.words()));
         pieces.addAll(turn.situation().storyOf(ticket));
-        boolean voted = turn.reports().category(pieces).equals(ticket.script()) && !said.read(ticket.words()).isTaught();
-        boolean grievance = ticket.isEnquiry(turn.situation().scripts()) && !said.isQuestion() && said.isSureReport() && said.problem().filter(problem -> problem.isConcrete() && !problem.isOf(ticket)).isPresent();
+        boolean voted = turn.reports().category(pieces).equals(ticket.script())
+                && !said.read(ticket.words()).isTaught();
+        boolean grievance = ticket.isEnquiry(turn.situation().scripts())
+                && !said.isQuestion()
+                && said.isSureReport()
+                && said.problem()
+                        .filter(problem -> problem.isConcrete() && !problem.isOf(ticket))
+                        .isPresent();
         pieces.add(said.text());
         return Optional.of(turn.reports().category(pieces))
                 .filter(category -> (voted || grievance) && !category.equals(ticket.script()))
-                .flatMap(turn.situation().scripts()::named).filter(Script::isConcrete)
+                .flatMap(turn.situation().scripts()::named)
+                .filter(Script::isConcrete)
                 .map(script -> new CorrectionCommand.ReplaceCategory(ticket, script.name(), script.title()));
     }
 }

@@ -188,15 +188,18 @@ record SubjectRule(
     }
 
     /** Returns whether the words read like a report of their own. */
-boolean suggestsOther() {
-    if (!(subject instanceof Subject.OfTicket about) || about.ours()) {
-    return true;
-}
-double probability = turn.readings().labelled(label -> label.isReport() || label.verb() == Verb.ASK).total();
-return probability >= (said.isChat() ? Thresholds.MAYBE_REPORT : Thresholds.TO_ACT) && said.isUnlike(about.ticket().script());
-}
+    boolean suggestsOther() {
+        if (!(subject instanceof Subject.OfTicket about) || about.ours()) {
+            return true;
+        }
+        double probability = turn.readings()
+                .labelled(label -> label.isReport() || label.verb() == Verb.ASK)
+                .total();
+        return probability >= (said.isChat() ? Thresholds.MAYBE_REPORT : Thresholds.TO_ACT)
+                && said.isUnlike(about.ticket().script());
+    }
 
-/** Such words say more than a remark does, and would be a report, a complaint or a question by themselves. */
+    /** Such words say more than a remark does, and would be a report, a complaint or a question by themselves. */
     private boolean isLengthyMatter() {
         return said.length() > LONGEST_REMARK
                 && turn.readings()

@@ -1,13 +1,12 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.clause.QuestionReader;
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
-import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.QuestionReader;
 import org.bandeng.interpreter.clause.Verdict;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -20,22 +19,46 @@ import org.bandeng.interpreter.reading.ScheduleBuilder;
 /** The one fallback: the words of an unsure command go to their subject. Without one, {@link UnknownWords} brings them to a person. */
 record ThresholdRule(Turn turn, Readings readings) {
 
-/** These only take the words down, so the fallback could do no less. A withdrawn ticket takes none, so restoring it is asked about. */
-private static final Class<?>[] TAKING_DOWN = {
-    DialogCommand.Answer.class, DialogCommand.Correct.class, DialogCommand.AddDetail.class, DialogCommand.Skip.class, DialogCommand.RepeatQuestion.class,
-    FollowUpCommand.Comment.class, FollowUpCommand.Restore.class, EmergencyCommand.UpdateEmergency.class,
-    GeneralCommand.AnswerFeature.class, GeneralCommand.AskAgain.class, GeneralCommand.Deny.class, GeneralCommand.Inform.class,
-    GeneralCommand.Complain.class, GeneralCommand.Unclear.class, GeneralCommand.MessageToStaff.class, GeneralCommand.SetContact.class
-};
+    /** These only take the words down, so the fallback could do no less. A withdrawn ticket takes none, so restoring it is asked about. */
+    private static final Class<?>[] TAKING_DOWN = {
+        DialogCommand.Answer.class,
+        DialogCommand.Correct.class,
+        DialogCommand.AddDetail.class,
+        DialogCommand.Skip.class,
+        DialogCommand.RepeatQuestion.class,
+        FollowUpCommand.Comment.class,
+        FollowUpCommand.Restore.class,
+        EmergencyCommand.UpdateEmergency.class,
+        GeneralCommand.AnswerFeature.class,
+        GeneralCommand.AskAgain.class,
+        GeneralCommand.Deny.class,
+        GeneralCommand.Inform.class,
+        GeneralCommand.Complain.class,
+        GeneralCommand.Unclear.class,
+        GeneralCommand.MessageToStaff.class,
+        GeneralCommand.SetContact.class
+    };
 
-/** Commands with much the same effect. A model that wavers between them is still sure of what the sender wants. */
-private static final List<List<Class<?>>> ALIKE = List.of(
-    List.of(FollowUpCommand.Withdraw.class, FollowUpCommand.Fixed.class, FollowUpCommand.Rate.class, DialogCommand.Cancel.class),
-    List.of(FollowUpCommand.Urge.class, FollowUpCommand.Complain.class, FollowUpCommand.NotFixed.class, FollowUpCommand.RaisePriority.class),
-    List.of(FollowUpCommand.AskAbout.class, FollowUpCommand.ShowStatus.class, GeneralCommand.ListTickets.class, GeneralCommand.Ask.class),
-    List.of(EmergencyCommand.AllClear.class, EmergencyCommand.NoDanger.class));
+    /** Commands with much the same effect. A model that wavers between them is still sure of what the sender wants. */
+    private static final List<List<Class<?>>> ALIKE = List.of(
+            List.of(
+                    FollowUpCommand.Withdraw.class,
+                    FollowUpCommand.Fixed.class,
+                    FollowUpCommand.Rate.class,
+                    DialogCommand.Cancel.class),
+            List.of(
+                    FollowUpCommand.Urge.class,
+                    FollowUpCommand.Complain.class,
+                    FollowUpCommand.NotFixed.class,
+                    FollowUpCommand.RaisePriority.class),
+            List.of(
+                    FollowUpCommand.AskAbout.class,
+                    FollowUpCommand.ShowStatus.class,
+                    GeneralCommand.ListTickets.class,
+                    GeneralCommand.Ask.class),
+            List.of(EmergencyCommand.AllClear.class, EmergencyCommand.NoDanger.class));
 
-static final int LOWEST_GOOD_SCORE = 3;
+    static final int LOWEST_GOOD_SCORE = 3;
 
     ThresholdRule(Turn turn) {
         this(turn, turn.readings());
@@ -44,15 +67,18 @@ static final int LOWEST_GOOD_SCORE = 3;
     Decision apply() {
         return readings.all().isEmpty()
                 ? turn.decision()
-                : turn.decision().flatMap(this::checked).map(this::besideRating); }
-
-/** Beside a report, the words of an unsure command are a part of its text. */
-private Stream<Command> checked(Command command) {
-    if (turn.startsReport(command)) {
-        return Stream.of(command);
+                : turn.decision().flatMap(this::checked).map(this::besideRating);
     }
-    return turn.startsReport() && command instanceof GeneralCommand && !isProbable(command) ? Stream.empty() : Stream.of(ifProbable(command));
-}
+
+    /** Beside a report, the words of an unsure command are a part of its text. */
+    private Stream<Command> checked(Command command) {
+        if (turn.startsReport(command)) {
+            return Stream.of(command);
+        }
+        return turn.startsReport() && command instanceof GeneralCommand && !isProbable(command)
+                ? Stream.empty()
+                : Stream.of(ifProbable(command));
+    }
 
     /** A low rating brings in staff, but the fault that follows it belongs on the ticket, which shows no neighbour's chat. */
     private Command besideRating(Command command) {
@@ -69,7 +95,7 @@ private Stream<Command> checked(Command command) {
 
     private Command ifProbable(Command command) {
         // Nobody comes for a note on a finished job, so the bot asks instead.
-if (command instanceof FollowUpCommand.NotFixed fault && !fault.ticket().isOpen()) {
+        if (command instanceof FollowUpCommand.NotFixed fault && !fault.ticket().isOpen()) {
             boolean sure = reaches(Thresholds.SURE, FollowUpCommand.NotFixed.class, same -> same.ticket()
                             .equals(fault.ticket()))
                     && new Verdict(turn.said().read(fault.words())).saysNotFixed();
@@ -79,23 +105,23 @@ if (command instanceof FollowUpCommand.NotFixed fault && !fault.ticket().isOpen(
             return ifProbableStep(step);
         }
         if (command instanceof GeneralCommand.Work work && work.action().equals(ScheduleBuilder.TELL_RESIDENT)) {
-            return readings.probabilityOf(GeneralCommand.Work.class, FollowUpCommand.Schedule.class) >= Thresholds.TO_ACT
+            return readings.probabilityOf(GeneralCommand.Work.class, FollowUpCommand.Schedule.class)
+                            >= Thresholds.TO_ACT
                     ? command
                     : insteadOf(command);
         }
-        if (command instanceof EmergencyCommand.NoDanger calm && !isSure(EmergencyCommand.NoDanger.class, any -> true)) {
+        if (command instanceof EmergencyCommand.NoDanger calm
+                && !isSure(EmergencyCommand.NoDanger.class, any -> true)) {
             return ifProbable(new EmergencyCommand.AllClear(calm.ticket(), calm.words()));
         }
-        
+
         return ifProbableRemark(command);
     }
 
     private Command ifProbableRemark(Command command) {
-        if (command instanceof FollowUpCommand.Rate rate ) {
+        if (command instanceof FollowUpCommand.Rate rate) {
             // A low rating reopens the ticket, so it needs its number.
-            return rate.stated()
-                            || isSure(FollowUpCommand.Rate.class,
-                                    each -> each.score() >= LOWEST_GOOD_SCORE)
+            return rate.stated() || isSure(FollowUpCommand.Rate.class, each -> each.score() >= LOWEST_GOOD_SCORE)
                     ? rate
                     : rate.withoutScore();
         }
@@ -105,21 +131,32 @@ if (command instanceof FollowUpCommand.NotFixed fault && !fault.ticket().isOpen(
             return new FollowUpCommand.Comment(comment.ticket(), "detail", comment.words());
         }
         return isProbable(command) ? command : insteadOf(command);
-}
-
-private boolean isProbable(Command command) {
-    if (turn.isSmallTalk(command)) {
-        return turn.isSurelySmallTalk();
     }
-    // Without a subject, a question is answered by an entry that fits it, or else reaches a person as an enquiry.
-    boolean enquiry = command instanceof GeneralCommand.Ask && !turn.isInStory() && (turn.said().isQuestion() || QuestionReader.isKnown(turn.said()));
-    List<Class<?>> alike = ALIKE.stream().filter(group -> group.contains(command.getClass())).findFirst().orElse(List.of(command.getClass()));
-    // Like small talk, an address that names no known place would end a report that it hides.
-double needed = command instanceof GeneralCommand.SetHome home && home.words().place().places().isEmpty() ? Thresholds.SMALL_TALK : turn.threshold();
-return enquiry || command.is(TAKING_DOWN) || turn.isChosen() || readings.probabilityOf(each -> alike.contains(each.getClass())) >= needed;
-}
 
-/** A doubtful step changes no time, and its words still reach the other side. Only a sure one may undo an agreed time. */
+    private boolean isProbable(Command command) {
+        if (turn.isSmallTalk(command)) {
+            return turn.isSurelySmallTalk();
+        }
+        // Without a subject, a question is answered by an entry that fits it, or else reaches a person as an enquiry.
+        boolean enquiry = command instanceof GeneralCommand.Ask
+                && !turn.isInStory()
+                && (turn.said().isQuestion() || QuestionReader.isKnown(turn.said()));
+        List<Class<?>> alike = ALIKE.stream()
+                .filter(group -> group.contains(command.getClass()))
+                .findFirst()
+                .orElse(List.of(command.getClass()));
+        // Like small talk, an address that names no known place would end a report that it hides.
+        double needed = command instanceof GeneralCommand.SetHome home
+                        && home.words().place().places().isEmpty()
+                ? Thresholds.SMALL_TALK
+                : turn.threshold();
+        return enquiry
+                || command.is(TAKING_DOWN)
+                || turn.isChosen()
+                || readings.probabilityOf(each -> alike.contains(each.getClass())) >= needed;
+    }
+
+    /** A doubtful step changes no time, and its words still reach the other side. Only a sure one may undo an agreed time. */
     private Command ifProbableStep(FollowUpCommand.Schedule step) {
         double needed = step.step() == Step.ASK ? 0 : Thresholds.TO_ACT;
         // Calling a visit off says no to its time, too.
@@ -127,7 +164,8 @@ return enquiry || command.is(TAKING_DOWN) || turn.isChosen() || readings.probabi
                 needed,
                 FollowUpCommand.Schedule.class,
                 same -> same.step() == step.step() || (step.step() == Step.DECLINE && same.step() == Step.CANCEL))) {
-            boolean sure = isSure(FollowUpCommand.Schedule.class,
+            boolean sure = isSure(
+                    FollowUpCommand.Schedule.class,
                     same -> same.step() == step.step() && same.ticket().equals(step.ticket()));
             return new FollowUpCommand.Schedule(step.ticket(), step.step(), step.time(), sure, step.words());
         }
@@ -141,9 +179,9 @@ return enquiry || command.is(TAKING_DOWN) || turn.isChosen() || readings.probabi
     }
 
     /** Only the learned model's probabilities are measured, so a language model's choice skips no question. */
-private <T> boolean isSure(Class<T> type, Predicate<T> sort) {
-    return !turn.isChosen() && reaches(Thresholds.SURE, type, sort);
-}
+    private <T> boolean isSure(Class<T> type, Predicate<T> sort) {
+        return !turn.isChosen() && reaches(Thresholds.SURE, type, sort);
+    }
 
     /** The sum builds the commands of every reading, so it is left out where any probability will do. */
     private <T> boolean reaches(double needed, Class<T> type, Predicate<T> sort) {
@@ -158,9 +196,17 @@ private <T> boolean isSure(Class<T> type, Predicate<T> sort) {
         return command instanceof FollowUpCommand about
                         && about.ticket().status() != KnownTicket.Status.WITHDRAWN
                         && !turn.withStaff()
-                ? FollowUpCommand.Comment.plain(about.ticket(), about.words()) : belongsSomewhere() ? turn.safe() : new GeneralCommand.Unclear(turn.said().words()); }
+                ? FollowUpCommand.Comment.plain(about.ticket(), about.words())
+                : belongsSomewhere()
+                        ? turn.safe()
+                        : new GeneralCommand.Unclear(turn.said().words());
+    }
 
-private boolean belongsSomewhere() {
-    return turn.subject() instanceof Subject.OfTicket || turn.isAsked() || turn.withStaff() || turn.situation().isInDanger() || readings.ofReport() >= Thresholds.MAYBE_REPORT;
-}
+    private boolean belongsSomewhere() {
+        return turn.subject() instanceof Subject.OfTicket
+                || turn.isAsked()
+                || turn.withStaff()
+                || turn.situation().isInDanger()
+                || readings.ofReport() >= Thresholds.MAYBE_REPORT;
+    }
 }

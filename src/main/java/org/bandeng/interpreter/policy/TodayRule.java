@@ -1,7 +1,5 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.command.Label;
-import org.bandeng.interpreter.Thresholds;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,9 +22,9 @@ import org.bandeng.nlu.TodayList.Match;
 record TodayRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
     /** Each sentence costs a search of the list. */
-private static final int MAX_SENTENCES = 12;
+    private static final int MAX_SENTENCES = 12;
 
-TodayRule(Turn turn) {
+    TodayRule(Turn turn) {
         this(turn, turn.situation(), turn.said(), turn.decision());
     }
 
@@ -104,14 +102,18 @@ TodayRule(Turn turn) {
     }
 
     private Input.Words marked(Input.Words words) {
-        return !words.today() && listed(said.read(words)).isPresent() ? words.forToday(true) : words; }
+        return !words.today() && listed(said.read(words)).isPresent() ? words.forToday(true) : words;
+    }
 
-/** A story is read sentence by sentence, as it is when it comes in pieces. */
-private Optional<Match> listed(Clause report) {
-    return report.opening()
-        .map(first -> report.sentences().stream().limit(MAX_SENTENCES).flatMap(each -> news(each.equals(first) ? "" : first.text(), each).stream()).findFirst())
-        .orElseGet(report::today);
-}
+    /** A story is read sentence by sentence, as it is when it comes in pieces. */
+    private Optional<Match> listed(Clause report) {
+        return report.opening()
+                .map(first -> report.sentences().stream()
+                        .limit(MAX_SENTENCES)
+                        .flatMap(each -> news(each.equals(first) ? "" : first.text(), each).stream())
+                        .findFirst())
+                .orElseGet(report::today);
+    }
 
     /** Returns the row that a command newly names for the report that is being taken. */
     private Optional<Match> newsOfReport(Command command) {
@@ -140,7 +142,7 @@ private Optional<Match> listed(Clause report) {
     /** A bare 没有 answers our question. Read after the report of a tap, it would say that there is no water. */
     private Optional<Match> newsOf(KnownTicket ticket) {
         Clause words = wordsAbout(ticket);
-        return words.isRefusal()  ? Optional.empty() : news(ticket.words(), words);
+        return words.isRefusal() ? Optional.empty() : news(ticket.words(), words);
     }
 
     /** Of a message with several matters, only the part about the ticket counts. What a new report says has its ticket already. */

@@ -1,6 +1,5 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.clause.Cue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +14,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -94,28 +94,32 @@ record Turn(
     }
 
     boolean isChosen() {
-    return readings.isChosen();
-}
+        return readings.isChosen();
+    }
 
-/** Returns whether the words are most probably about something else in life. */
-boolean isAside() {
-    return readings.best().filter(best -> best.labels().stream().anyMatch(Label::isAside)).isPresent();
-}
+    /** Returns whether the words are most probably about something else in life. */
+    boolean isAside() {
+        return readings.best()
+                .filter(best -> best.labels().stream().anyMatch(Label::isAside))
+                .isPresent();
+    }
 
-/** Returns whether the sender goes on with their own report, or tells a new one at length. */
-boolean isInStory() {
-    boolean continues = subject instanceof Subject.OfTicket about
-            ? !about.ours() && about.ticket().isOpen()
-            : subject instanceof Subject.OfReport report && !report.ours() && !report.asked().vague();
-    return (continues && !said.beginsWith(Cue.CONNECTIVE)) || (!said.isChat() && startsReport());
-}
+    /** Returns whether the sender goes on with their own report, or tells a new one at length. */
+    boolean isInStory() {
+        boolean continues = subject instanceof Subject.OfTicket about
+                ? !about.ours() && about.ticket().isOpen()
+                : subject instanceof Subject.OfReport report
+                        && !report.ours()
+                        && !report.asked().vague();
+        return (continues && !said.beginsWith(Cue.CONNECTIVE)) || (!said.isChat() && startsReport());
+    }
 
-/** Returns the probability that a guessed command needs. */
-double threshold() {
-    return isInStory()  ? Thresholds.IN_STORY : Thresholds.TO_ACT;
-}
+    /** Returns the probability that a guessed command needs. */
+    double threshold() {
+        return isInStory() ? Thresholds.IN_STORY : Thresholds.TO_ACT;
+    }
 
-/** Returns whether the words are more than a command or a tap: 有人困在里面 answers a question, and is an emergency too. */
+    /** Returns whether the words are more than a command or a tap: 有人困在里面 answers a question, and is an emergency too. */
     boolean hasFreeWords() {
         Command exact = isExact() ? readings.all().get(0).commands().get(0) : null;
         return exact == null

@@ -1,12 +1,12 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.command.CorrectionCommand;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -17,15 +17,24 @@ import org.bandeng.interpreter.command.Verb;
 record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision) {
 
     /** A note does all that these ask for. */
-private static final Set<Verb> TELLING = Set.of(Verb.START, Verb.COMMENT, Verb.ADD_DETAIL, Verb.ANSWER, Verb.CORRECT, Verb.SKIP, Verb.REPEAT_QUESTION, Verb.UNCLEAR, Verb.SET_CONTACT);
+    private static final Set<Verb> TELLING = Set.of(
+            Verb.START,
+            Verb.COMMENT,
+            Verb.ADD_DETAIL,
+            Verb.ANSWER,
+            Verb.CORRECT,
+            Verb.SKIP,
+            Verb.REPEAT_QUESTION,
+            Verb.UNCLEAR,
+            Verb.SET_CONTACT);
 
-/** Fewer letters are a slip, or the first piece of a sentence. */
+    /** Fewer letters are a slip, or the first piece of a sentence. */
     private static final int FEWEST_LETTERS = 3;
 
     /** Shows staff that words on a ticket or in a report wait for them. */
-static final Command FOR_STAFF = new GeneralCommand.PassOn(GeneralCommand.PassOn.BESIDE_NOTE);
+    static final Command FOR_STAFF = new GeneralCommand.PassOn(GeneralCommand.PassOn.BESIDE_NOTE);
 
-UnknownWords(Turn turn) {
+    UnknownWords(Turn turn) {
         this(turn, turn.said(), turn.readings(), turn.decision());
     }
 
@@ -61,10 +70,11 @@ UnknownWords(Turn turn) {
                     .map(command -> fitsNothing(command) && !turn.isAsked() ? passOn() : command);
         }
         if (isOnlyNoted() && mayWantMore()) {
-    Command passOn = turn.isAside() && turn.message().mayTellOfHarm() ? passOn() : FOR_STAFF;
-    return decision.withCommands(Stream.concat(decision.commands().stream(), Stream.of(passOn)).toList());
-}
-Command only = decision.only();
+            Command passOn = turn.isAside() && turn.message().mayTellOfHarm() ? passOn() : FOR_STAFF;
+            return decision.withCommands(Stream.concat(decision.commands().stream(), Stream.of(passOn))
+                    .toList());
+        }
+        Command only = decision.only();
         if (only == null || turn.isAsked() || !fitsNothing(only) || isOpening()) {
             return decision;
         }
@@ -73,15 +83,19 @@ Command only = decision.only();
     }
 
     private boolean isOnlyNoted() {
-    return decision instanceof Decision.Execute && decision.all(command -> command.isNote() || command.is(DialogCommand.AddDetail.class, CorrectionCommand.ReplaceCategory.class));
-}
+        return decision instanceof Decision.Execute
+                && decision.all(command -> command.isNote()
+                        || command.is(DialogCommand.AddDetail.class, CorrectionCommand.ReplaceCategory.class));
+    }
 
-/** Returns whether the best guess was a command that has not run, or none at all. */
-private boolean mayWantMore() {
-    return readings.best().stream().flatMap(best -> best.labels().stream()).anyMatch(label -> label.isAside() || label.kind().equals("chat") || !TELLING.contains(label.verb()));
-}
+    /** Returns whether the best guess was a command that has not run, or none at all. */
+    private boolean mayWantMore() {
+        return readings.best().stream()
+                .flatMap(best -> best.labels().stream())
+                .anyMatch(label -> label.isAside() || label.kind().equals("chat") || !TELLING.contains(label.verb()));
+    }
 
-/** The question about danger gives the numbers to call itself. */
+    /** The question about danger gives the numbers to call itself. */
     private Command passOn() {
         return new GeneralCommand.PassOn(decision.asks(Confirmation.Kind.DANGER) ? "passed-on-brief" : "passed-on");
     }

@@ -304,7 +304,10 @@ public final class CommandBuilder {
                     case REQUEST_PERSON -> new GeneralCommand.RequestPerson(words);
                     case RETURN_TO_BOT -> new GeneralCommand.ReturnToBot();
                     case MESSAGE_TO_STAFF -> new GeneralCommand.MessageToStaff();
-                    case UNCLEAR -> label.isAside() ? new GeneralCommand.Unclear(words) : reports.known(words).orElseGet(() -> reports.unclear(words));
+                    case UNCLEAR ->
+                        label.isAside()
+                                ? new GeneralCommand.Unclear(words)
+                                : reports.known(words).orElseGet(() -> reports.unclear(words));
                     case FEATURE ->
                         new GeneralCommand.Feature(
                                 label.kind(), GeneralCommand.Feature.Trigger.LEARNED, 0, words.text(), "", "");

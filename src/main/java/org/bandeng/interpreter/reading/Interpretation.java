@@ -1,7 +1,7 @@
 package org.bandeng.interpreter.reading;
 
-import lombok.With;
 import java.util.List;
+import lombok.With;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.Label;
 

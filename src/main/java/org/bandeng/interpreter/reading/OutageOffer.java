@@ -38,12 +38,10 @@ public record OutageOffer(Situation situation, Message message) {
     public Interpretation withReport(Interpretation reading) {
         return !answers(reading, true)
                 ? reading
-                : reading.withCommands(
-                        reading.commands().stream()
-                                .map(command -> isAnswer(command, true)
-                                        ? report((GeneralCommand.AnswerFeature) command)
-                                        : command)
-                                .toList());
+                : reading.withCommands(reading.commands().stream()
+                        .map(command ->
+                                isAnswer(command, true) ? report((GeneralCommand.AnswerFeature) command) : command)
+                        .toList());
     }
 
     /** Returns whether a reading takes the offer, or else whether it is an unclear answer to it. */
@@ -53,10 +51,10 @@ public record OutageOffer(Situation situation, Message message) {
     }
 
     public static boolean is(ChatQuestion question) {
-    return question.command().equals(NAME);
-}
+        return question.command().equals(NAME);
+    }
 
-private static boolean isAnswer(Command command, boolean takes) {
+    private static boolean isAnswer(Command command, boolean takes) {
         return command instanceof GeneralCommand.AnswerFeature answer
                 && is(answer.question())
                 && answer.value().isEmpty() != takes;

@@ -125,13 +125,18 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
             return words.place().named() ? new DialogCommand.Answer(words) : new DialogCommand.AddDetail(words);
         }
         return registered(words, script, own.isPresent());
-}
+    }
 
-private Command registered(Input.Words words, Optional<Script> script, boolean officesOwn) {
-boolean telling = words.text().codePoints().filter(Character::isLetter).count() >= MIN_CATCH_ALL_LETTERS;
-// No standard answer settles what has gone wrong for somebody: 补贴没到账.
-boolean grievance = !officesOwn && telling && script.stream().allMatch(Script::answersQuestions) && Clause.of(situation, message).read(words).mayBeReport();
-return (grievance ? choice().catchAll() : script).map(taking -> start(taking, words)).or(() -> known(words))
+    private Command registered(Input.Words words, Optional<Script> script, boolean officesOwn) {
+        boolean telling = words.text().codePoints().filter(Character::isLetter).count() >= MIN_CATCH_ALL_LETTERS;
+        // No standard answer settles what has gone wrong for somebody: 补贴没到账.
+        boolean grievance = !officesOwn
+                && telling
+                && script.stream().allMatch(Script::answersQuestions)
+                && Clause.of(situation, message).read(words).mayBeReport();
+        return (grievance ? choice().catchAll() : script)
+                .map(taking -> start(taking, words))
+                .or(() -> known(words))
                 .or(() -> choice().catchAll().filter(any -> telling).map(any -> start(any, words)))
                 .orElseGet(() -> unclear(words));
     }
@@ -262,11 +267,11 @@ return (grievance ? choice().catchAll() : script).map(taking -> start(taking, wo
     }
 
     /** Returns the category of a report that has come in pieces, which is that of the whole. */
-public String category(List<String> pieces) {
-    return category(message.reader().mask(String.join("\n", pieces)));
-}
+    public String category(List<String> pieces) {
+        return category(message.reader().mask(String.join("\n", pieces)));
+    }
 
-/** Returns the category that a correction names instead of the present one; empty if it names none that is likely. */
+    /** Returns the category that a correction names instead of the present one; empty if it names none that is likely. */
     Optional<Script> correctedScript(String words, String present) {
         if (chosen.containsKey(words)) {
             return Optional.of(chosen.get(words))

@@ -51,10 +51,12 @@ final class NoiseSource {
             Pattern.compile("室?(?:(" + SideAddress.RESIDENT_WORDS + ")|的?(?:[,。;! ]|" + SideAddress.NOTICES + "))");
 
     /** What stands between the introduction and another flat, if the trouble is the writer's own or that flat only a contact. */
-    private static final TextPattern OWN_TROUBLE = TextPattern.compile("[我俺]们?家|厨房|卫生间|厕所|卧室|客厅|天花板|钥匙|电话|(?:[问找和跟了费][过了]?|联系|[a-z])$");
+    private static final TextPattern OWN_TROUBLE =
+            TextPattern.compile("[我俺]们?家|厨房|卫生间|厕所|卧室|客厅|天花板|钥匙|电话|(?:[问找和跟了费][过了]?|联系|[a-z])$");
 
     /** Damage that a neighbour has done to 我家 is repaired there. */
-    private static final Pattern FAULT_THERE = Pattern.compile("[室家的]{0,2}+(?![^,。 ]*[我俺]们?家|[^,。 ]{0,4}(?:[也说]|没事|没人|正常|有[水电气][,。 ]))\\p{IsHan}{2}");
+    private static final Pattern FAULT_THERE =
+            Pattern.compile("[室家的]{0,2}+(?![^,。 ]*[我俺]们?家|[^,。 ]{0,4}(?:[也说]|没事|没人|正常|有[水电气][,。 ]))\\p{IsHan}{2}");
 
     private NoiseSource() {}
 
@@ -65,7 +67,9 @@ final class NoiseSource {
             return parts.withFloorAndRoom("", other.group(1));
         }
         if (!isNoiseFromElsewhere(text)) {
-            return flatAfterIntroduction(text).map(room -> parts.withFloorAndRoom("", room)).orElse(parts);
+            return flatAfterIntroduction(text)
+                    .map(room -> parts.withFloorAndRoom("", room))
+                    .orElse(parts);
         }
         List<MatchResult> doors = DOOR.matcher(text).results().toList();
         List<MatchResult> sources =
@@ -75,7 +79,10 @@ final class NoiseSource {
 
     /** Finds the flat of any trouble that somebody reports after giving their own: 101居民，发现401室的水表漏水. */
     private static Optional<String> flatAfterIntroduction(String text) {
-        List<MatchResult> rooms = DOOR.matcher(text).results().filter(door -> door.group(1) != null && !door.group(1).endsWith("00")).toList();
+        List<MatchResult> rooms = DOOR.matcher(text)
+                .results()
+                .filter(door -> door.group(1) != null && !door.group(1).endsWith("00"))
+                .toList();
         if (rooms.size() < 2 || !isIntroduction(rooms.get(0), text)) {
             return Optional.empty();
         }
@@ -89,7 +96,8 @@ final class NoiseSource {
     private static boolean isIntroduction(MatchResult room, String text) {
         String before = text.substring(0, room.start());
         Matcher end = END_OF_INTRODUCTION.matcher(text.substring(room.end()));
-        return end.lookingAt() && !REPAIR.occursIn(before)
+        return end.lookingAt()
+                && !REPAIR.occursIn(before)
                 && (OWN_BEFORE.occursIn(before) || (end.group(1) != null && !SOURCE_BEFORE.occursIn(before)));
     }
 

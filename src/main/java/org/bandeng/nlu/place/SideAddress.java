@@ -83,7 +83,9 @@ final class SideAddress {
     }
 
     private static boolean isSpeakers(Mention mention) {
-        return mention.follows(SPEAKER) || (mention.precedes(RESIDENT) && !NOTICING.matcher(mention.before()).find());
+        return mention.follows(SPEAKER)
+                || (mention.precedes(RESIDENT)
+                        && !NOTICING.matcher(mention.before()).find());
     }
 
     private static boolean leadsTo(Mention side, String gap, Mention trouble) {

@@ -62,7 +62,9 @@ public final class IdentifyingText {
     /** Keeps every character's position, so that the spans fit the text as it was written. */
     private static String inUsualSpelling(String text) {
         StringBuilder plain = new StringBuilder(text.length());
-        text.chars().forEach(sign -> plain.append(Radicals.normalize(Character.toString(sign)).charAt(0)));
+        text.chars()
+                .forEach(sign -> plain.append(
+                        Radicals.normalize(Character.toString(sign)).charAt(0)));
         return TraditionalCharacters.simplify(PersonalData.toHalfWidth(plain.toString()));
     }
 

@@ -56,8 +56,13 @@ public class OutageCommands implements ChatFeature {
     /** Returns empty if no notice applies and the command needs one. */
     Mono<Notice> reply(GeneralCommand.Outage command, MessageContext context) {
         Utility utility = command.utility();
-        if (utility == null) { return command.kind() == GeneralCommand.Outage.Kind.LIST ? list(command.place(), context)
-: current(outage -> outage.terms().touches(context.resident().home(), context.directory())).next().flatMap(any -> list(command.place(), context));
+        if (utility == null) {
+            return command.kind() == GeneralCommand.Outage.Kind.LIST
+                    ? list(command.place(), context)
+                    : current(outage ->
+                                    outage.terms().touches(context.resident().home(), context.directory()))
+                            .next()
+                            .flatMap(any -> list(command.place(), context));
         }
         Enquiry enquiry = new Enquiry(utility, command.place());
         return switch (command.kind()) {

@@ -1,13 +1,13 @@
 package org.bandeng.ticket.chat;
 
 import java.time.DayOfWeek;
-import java.util.Optional;
-import org.bandeng.chinese.ChineseDates;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.bandeng.chinese.ChineseDates;
 
 /**
  * A deadline as a person would say it: 明天上午, 今天下午5点半. It is only ever rounded up, so that the promise stays true.
@@ -33,12 +33,14 @@ record SpokenDeadline(LocalDate day, String time) {
     }
 
     /** Returns 周六 or 下周一 for a day after 后天; empty if it is sooner, or later than next week. */
-Optional<String> weekday(LocalDate today) {
-    long weeks = ChronoUnit.WEEKS.between(today.with(DayOfWeek.MONDAY), day);
-    return day.isAfter(today.plusDays(2)) && weeks <= 1 ? Optional.of((weeks == 1 ? "下" : "") + ChineseDates.format(day.getDayOfWeek())) : Optional.empty();
-}
+    Optional<String> weekday(LocalDate today) {
+        long weeks = ChronoUnit.WEEKS.between(today.with(DayOfWeek.MONDAY), day);
+        return day.isAfter(today.plusDays(2)) && weeks <= 1
+                ? Optional.of((weeks == 1 ? "下" : "") + ChineseDates.format(day.getDayOfWeek()))
+                : Optional.empty();
+    }
 
-private static LocalDateTime roundedUp(LocalDateTime time, int minutes) {
+    private static LocalDateTime roundedUp(LocalDateTime time, int minutes) {
         return time.plusMinutes(Math.floorMod(-time.getMinute(), minutes));
     }
 

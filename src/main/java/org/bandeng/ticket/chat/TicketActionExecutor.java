@@ -110,9 +110,16 @@ class TicketActionExecutor implements DialogActionExecutor {
                         DialogAction.Recategorize.class,
                         (action, context) -> attempt(
                                 action.ticket(), "changed", context, ticket -> recategorize(ticket, action, context))),
-                values(DialogAction.ReplaceCategory.class, (action, context) -> attempt(action.ticket(), "changed", context, ticket -> ticketCorrections.replaceCategory(ticket.number(), action.category(), action.title()))),
-silent(DialogAction.KeepWords.class, this::keepWords),
-values(DialogAction.NoteParking.class, this::noteParking),
+                values(
+                        DialogAction.ReplaceCategory.class,
+                        (action, context) -> attempt(
+                                action.ticket(),
+                                "changed",
+                                context,
+                                ticket -> ticketCorrections.replaceCategory(
+                                        ticket.number(), action.category(), action.title()))),
+                silent(DialogAction.KeepWords.class, this::keepWords),
+                values(DialogAction.NoteParking.class, this::noteParking),
                 values(DialogAction.RetractRating.class, this::retractRating),
                 values(DialogAction.Merge.class, this::merge),
                 values(DialogAction.Complain.class, this::complain),
@@ -184,7 +191,8 @@ values(DialogAction.NoteParking.class, this::noteParking),
                 action.ticket(),
                 "changed",
                 context,
-                ticket -> priorities.makeForToday(ticket.number(), actor(ticket, context), words(ticket, action.note(), context)));
+                ticket -> priorities.makeForToday(
+                        ticket.number(), actor(ticket, context), words(ticket, action.note(), context)));
     }
 
     private Mono<Map<String, String>> raiseAlarm(DialogAction.RaiseAlarm action, MessageContext context) {
@@ -209,7 +217,8 @@ values(DialogAction.NoteParking.class, this::noteParking),
                 "changed",
                 context,
                 ticket -> isReporter(ticket, context)
-                        ? ticketCorrections.noteParking(ticket.number(), said, action.adds(), words(ticket, action.note(), context))
+                        ? ticketCorrections.noteParking(
+                                ticket.number(), said, action.adds(), words(ticket, action.note(), context))
                         : addWords(ticket, action.note(), context));
     }
 
@@ -239,7 +248,9 @@ values(DialogAction.NoteParking.class, this::noteParking),
             return addWords(ticket, action.note(), context).then(Mono.empty());
         }
         boolean other = !action.category().isEmpty() && !action.category().equals(ticket.category());
-        return (action.note().isBlank() ? Mono.empty() : ticketCorrections.correctText(ticket.number(), words(ticket, action.note(), context)))
+        return (action.note().isBlank()
+                        ? Mono.empty()
+                        : ticketCorrections.correctText(ticket.number(), words(ticket, action.note(), context)))
                 .then(
                         other
                                 ? ticketCorrections.recategorizeByReporter(
@@ -306,8 +317,10 @@ values(DialogAction.NoteParking.class, this::noteParking),
                         .zipWhen(
                                 values -> phoneQuestion.isDue(opened),
                                 (values, due) -> with(values, "ticket.needs_phone", String.valueOf(due)))
-                        .zipWith(Arrival.current().map(Arrival::hasRecentMedia).defaultIfEmpty(false), (values, sent) -> with(values, "ticket.has_picture", String.valueOf(sent)))
-.flatMap(values -> takePictures(opened, context)
+                        .zipWith(
+                                Arrival.current().map(Arrival::hasRecentMedia).defaultIfEmpty(false),
+                                (values, sent) -> with(values, "ticket.has_picture", String.valueOf(sent)))
+                        .flatMap(values -> takePictures(opened, context)
                                 .map(moved -> with(values, NOTICE, "picture-moved"))
                                 .defaultIfEmpty(values)));
     }
@@ -414,8 +427,7 @@ values(DialogAction.NoteParking.class, this::noteParking),
             String number, TicketAction action, String note, MessageContext context) {
         return findReportedOrFollowed(number, context)
                 .flatMap(ticket -> attach(ticket, context)
-                        .then(Mono.defer(
-                                () -> change(ticket, command(ticket, action, note, context), context)))
+                        .then(Mono.defer(() -> change(ticket, command(ticket, action, note, context), context)))
                         .map(changed -> with(scriptVariables(changed, context), "reopened", "true"))
                         .onErrorResume(
                                 IllegalTicketActionException.class,
@@ -490,28 +502,30 @@ values(DialogAction.NoteParking.class, this::noteParking),
     }
 
     private Mono<Ticket> keepWords(DialogAction.KeepWords keep, MessageContext context) {
-    String message = context.understood().text();
-    return findReportedOrFollowed(keep.ticket(), context)
-        .filter(ticket -> !ticket.summary().contains(message))
-        .delayUntil(ticket -> attach(ticket, context))
-        .flatMap(ticket -> addWords(ticket, message, context));
-}
+        String message = context.understood().text();
+        return findReportedOrFollowed(keep.ticket(), context)
+                .filter(ticket -> !ticket.summary().contains(message))
+                .delayUntil(ticket -> attach(ticket, context))
+                .flatMap(ticket -> addWords(ticket, message, context));
+    }
 
-private Mono<Ticket> change(Ticket ticket, TicketCommand command, MessageContext context) {
-    return isStory(ticket, context) ? ticketCorrections.continueStory(ticket.number(), command) : ticketService.change(ticket.number(), command);
-}
+    private Mono<Ticket> change(Ticket ticket, TicketCommand command, MessageContext context) {
+        return isStory(ticket, context)
+                ? ticketCorrections.continueStory(ticket.number(), command)
+                : ticketService.change(ticket.number(), command);
+    }
 
-/** A story gets the whole message, although a command stands for only a part of it. */
-private static String words(Ticket ticket, String note, MessageContext context) {
-    String message = context.understood().text();
-    return isStory(ticket, context) && !note.isBlank() ? message : note;
-}
+    /** A story gets the whole message, although a command stands for only a part of it. */
+    private static String words(Ticket ticket, String note, MessageContext context) {
+        String message = context.understood().text();
+        return isStory(ticket, context) && !note.isBlank() ? message : note;
+    }
 
-private static boolean isStory(Ticket ticket, MessageContext context) {
-    return ticket.number().toString().equals(context.understood().story());
-}
+    private static boolean isStory(Ticket ticket, MessageContext context) {
+        return ticket.number().toString().equals(context.understood().story());
+    }
 
-private static TicketCommand command(Ticket ticket, TicketAction action, String note, MessageContext context) {
+    private static TicketCommand command(Ticket ticket, TicketAction action, String note, MessageContext context) {
         return TicketCommand.of(action, actor(ticket, context), words(ticket, note, context))
                 .because(action == TicketAction.REOPEN ? ChangeReason.NOT_FIXED : null);
     }

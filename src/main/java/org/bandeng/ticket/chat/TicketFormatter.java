@@ -172,36 +172,46 @@ public class TicketFormatter {
         Map<String, String> values = new HashMap<>();
         values.put("ticket.number", ticket.number().toString());
         values.put("ticket.office", ticket.office());
-        values.put("ticket.spoken_office", office(ticket, texts)); values.put("ticket.title", ticket.title());
+        values.put("ticket.spoken_office", office(ticket, texts));
+        values.put("ticket.title", ticket.title());
         values.put("ticket.place", ticket.placeText());
         ticket.parking().fields().forEach(field -> values.put("ticket." + field.getKey(), field.getValue()));
         values.put("ticket.status", ticket.status().code());
         values.put("ticket.due", due(ticket));
         values.put("ticket.done", deadline(doneBy(ticket)));
         values.put("ticket.today", String.valueOf(ticket.isForToday()));
-        values.put("ticket.unattended", String.valueOf(isUnattended(ticket, routing))); values.put("ticket.assignee", "");
+        values.put("ticket.unattended", String.valueOf(isUnattended(ticket, routing)));
+        values.put("ticket.assignee", "");
         values.put("ticket.cost", routing.answer(ticket.category(), Routing.Answers::cost));
         values.put("ticket.be_at_home", routing.answer(ticket.category(), Routing.Answers::beAtHome));
         values.put("ticket.late", String.valueOf(ticket.isOverdue(now)));
         values.put("ticket.fresh", String.valueOf(now.isBefore(ticket.openedAt().plus(FRESH_FOR))));
-        values.put("ticket.line", line(ticket, texts).replace("（" + ticket.office(), "（" + office(ticket, texts))); return values;
+        values.put("ticket.line", line(ticket, texts).replace("（" + ticket.office(), "（" + office(ticket, texts)));
+        return values;
     }
 
     /** Residents say 物业, whatever the company is called. An authority above it may have that word in its name, too. */
-private String office(Ticket ticket, NotificationTexts texts) {
-    String property = texts.render("office-property", Map.of());
-    return spoken && !ticket.urgent() && ticket.level().compareTo(Level.COMPOUND) <= 0 && ticket.office().contains(property) ? property : ticket.office();
-}
+    private String office(Ticket ticket, NotificationTexts texts) {
+        String property = texts.render("office-property", Map.of());
+        return spoken
+                        && !ticket.urgent()
+                        && ticket.level().compareTo(Level.COMPOUND) <= 0
+                        && ticket.office().contains(property)
+                ? property
+                : ticket.office();
+    }
 
-/** Returns whether a matter for today has to wait for a shift on another day. */
-private boolean isUnattended(Ticket ticket, Routing routing) {
-    Instant due = ticket.dueAt();
-    return ticket.isForToday() && ticket.assignee() == null && due != null
-        && due.isAfter(clock.instant().plus(routing.today().accept()))
-        && LocalDate.ofInstant(due, clock.getZone()).isAfter(LocalDate.now(clock));
-}
+    /** Returns whether a matter for today has to wait for a shift on another day. */
+    private boolean isUnattended(Ticket ticket, Routing routing) {
+        Instant due = ticket.dueAt();
+        return ticket.isForToday()
+                && ticket.assignee() == null
+                && due != null
+                && due.isAfter(clock.instant().plus(routing.today().accept()))
+                && LocalDate.ofInstant(due, clock.getZone()).isAfter(LocalDate.now(clock));
+    }
 
-/** The limit for resolving includes the time for accepting. A hold that stops the clock may last until its end. */
+    /** The limit for resolving includes the time for accepting. A hold that stops the clock may last until its end. */
     private @Nullable Instant doneBy(Ticket ticket) {
         OnHold hold = ticket.waiting();
         Instant end = ticket.dueAt();

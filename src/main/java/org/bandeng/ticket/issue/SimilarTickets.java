@@ -56,8 +56,8 @@ public class SimilarTickets {
             + "|(?:厨房|卫生间|厕所|卧室?|客厅|阳台|房间|书房|马桶)[^，,。 都]{0,5}[没停断]有?[水电气]"
             + "|(?:就|只有)[我俺]们?一?家|(?:邻居|别人?家|隔壁|对门)家?都?(?:有[水电气]|正常)");
 
-    private static final Pattern SHARED =
-            Pattern.compile("(?:[全整]个?(?:[栋幢楼]|单元|小区)|(?:邻居|隔壁|对门|楼道|电梯)家?也)[^，,。 就只]{0,4}[没停断黑]|(?:楼道|走廊|大厅|[车电]棚|[车地]库)[^，,。 ]{0,4}插座");
+    private static final Pattern SHARED = Pattern.compile(
+            "(?:[全整]个?(?:[栋幢楼]|单元|小区)|(?:邻居|隔壁|对门|楼道|电梯)家?也)[^，,。 就只]{0,4}[没停断黑]|(?:楼道|走廊|大厅|[车电]棚|[车地]库)[^，,。 ]{0,4}插座");
 
     private static final Read<Report, Open> NEARBY = new Read<>(Report.class, Open.class, """
             select t.number, t.words, t.summary, t.place_id = given.place as here from ticket t
@@ -104,7 +104,9 @@ public class SimilarTickets {
                                 clock.instant().minus(RECENT)))
                 .filter(open ->
                         spreads || !areDifferentFlats(words, open.words().words()))
-                .filter(open -> !isInOneFlat(words) && !isInOneFlat(open.words().words() + " " + open.words().summary()))
+                .filter(open -> !isInOneFlat(words)
+                        && !isInOneFlat(
+                                open.words().words() + " " + open.words().summary()))
                 .filter(open -> !Subjects.differ(
                         subjects,
                         comparison.subjects(category, vectors.of(open.words()).text())))

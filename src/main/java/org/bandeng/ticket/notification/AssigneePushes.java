@@ -1,6 +1,5 @@
 package org.bandeng.ticket.notification;
 
-import org.bandeng.chinese.Excerpt;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +52,7 @@ class AssigneePushes {
     private static final Set<String> ALARMS =
             Set.of(OFFERED, UNASSIGNED, ALERTED, DETAILS, TODAY, NO_DANGER, ADDED, "work-urged", "work-relocated");
 
-    
-
-private final Outbox outbox;
+    private final Outbox outbox;
     private final PublishedDialogs dialogs;
     private final TicketViewers viewers;
     private final PhoneContacts contacts;

@@ -1,6 +1,5 @@
 package org.bandeng.ticket.notification;
 
-import org.bandeng.chinese.Excerpt;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffRepository;

@@ -142,7 +142,8 @@ class LlmInterpreterTest {
     @ValueSource(strings = {"property-mgmt", "other"})
     void theChosenCategoryOutweighsAKeyword(String category) {
         OfflineTurn turn = OfflineTurn.of("{}", "4号楼1单元电梯按钮坏了半年，钱倒是年年涨，账目从来不公开");
-        Interpretation reading = read(turn, "{'do':'Start','script':'%s'}".formatted(category)).get(0);
+        Interpretation reading =
+                read(turn, "{'do':'Start','script':'%s'}".formatted(category)).get(0);
 
         assertThat(((DialogCommand.Start) reading.commands().get(0)).script()).isEqualTo(category);
     }
@@ -267,7 +268,10 @@ class LlmInterpreterTest {
     @Test
     void anEarlierEmergencyIsNotDescribed() {
         String earlier = "{'ref':'1002','script':'emergency','words':'我吃了安眠药','told':'3d'}";
-        read(OfflineTurn.of("{'tickets':[%s,%s]}".formatted(LAMP, earlier), "灯什么时候修").after("1002", "药是上周开的"), "");
+        read(
+                OfflineTurn.of("{'tickets':[%s,%s]}".formatted(LAMP, earlier), "灯什么时候修")
+                        .after("1002", "药是上周开的"),
+                "");
 
         assertThat(requests.get(0).user()).contains("t2: (withheld)").doesNotContain("安眠药", "上周开的");
     }

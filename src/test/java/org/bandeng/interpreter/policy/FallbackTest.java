@@ -2,12 +2,12 @@ package org.bandeng.interpreter.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Collectors;
 import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.util.stream.Collectors;
+import org.bandeng.interpreter.ForcedReadings;
 import org.bandeng.interpreter.reading.Interpretation;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.bandeng.interpreter.ForcedReadings;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each row forces one reading, so the table holds whatever the model guesses. */
 class FallbackTest {
@@ -31,7 +31,8 @@ class FallbackTest {
     void anUnsureCommandReachesAPerson(String told, String text, String guess, double probability, String expected) {
         ForcedReadings forced = besideLamp(told, text);
 
-        assertThat(commands(forced, reading(forced, guess).withProbability(probability))).isEqualTo(expected);
+        assertThat(commands(forced, reading(forced, guess).withProbability(probability)))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -39,7 +40,8 @@ class FallbackTest {
     void onlyALanguageModelsReportLeavesAStoryWithoutEvidence(boolean chosen, String expected) {
         ForcedReadings forced = besideLamp("1m", "保洁员每个星期只来扫一回，台阶上的灰积得老厚，扶手也从来没有见人擦过");
 
-        assertThat(commands(forced, reading(forced, "Start").withChosen(chosen))).isEqualTo(expected);
+        assertThat(commands(forced, reading(forced, "Start").withChosen(chosen)))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -48,19 +50,31 @@ class FallbackTest {
         ForcedReadings forced = besideLamp("1m", text);
 
         assertThat(new CommandPolicy(forced.situation(), forced.message(), List.of(reading(forced, "Ask:outage")))
-                .decideInOrder().stream().anyMatch(result -> result.rules().contains(Rule.OUTAGE))).isEqualTo(answered);
+                        .decideInOrder().stream()
+                                .anyMatch(result -> result.rules().contains(Rule.OUTAGE)))
+                .isEqualTo(answered);
     }
 
     private static ForcedReadings besideLamp(String told, String text) {
-        return ForcedReadings.of(told == null ? "" : "'tickets':[{'ref':'t1','script':'lighting','words':'楼道灯坏了','place':'3号楼2单元','told':'" + told + "'}]", text);
+        return ForcedReadings.of(
+                told == null
+                        ? ""
+                        : "'tickets':[{'ref':'t1','script':'lighting','words':'楼道灯坏了','place':'3号楼2单元','told':'" + told
+                                + "'}]",
+                text);
     }
 
     private static Interpretation reading(ForcedReadings forced, String guess) {
-        return forced.readings().stream().filter(each -> each.labels().get(0).name().equals(guess)).findFirst().orElseThrow();
+        return forced.readings().stream()
+                .filter(each -> each.labels().get(0).name().equals(guess))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static String commands(ForcedReadings forced, Interpretation reading) {
-        return new CommandPolicy(forced.situation(), forced.message(), List.of(reading)).decide().commands().stream()
-                .map(command -> command.getClass().getSimpleName()).collect(Collectors.joining(" "));
+        return new CommandPolicy(forced.situation(), forced.message(), List.of(reading))
+                .decide().commands().stream()
+                        .map(command -> command.getClass().getSimpleName())
+                        .collect(Collectors.joining(" "));
     }
 }

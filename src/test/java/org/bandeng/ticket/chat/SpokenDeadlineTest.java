@@ -2,10 +2,10 @@ package org.bandeng.ticket.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -52,12 +52,18 @@ class SpokenDeadlineTest {
     }
 
     @ParameterizedTest
-@CsvSource({"2026-12-31, 2027-01-02, ", "2026-12-31, 2027-01-03, 周日", "2026-12-31, 2027-01-04, 下周一", "2027-01-03, 2027-01-10, 下周日", "2027-01-03, 2027-01-11, "})
-void namesTheWeekdayUntilTheEndOfNextWeek(LocalDate today, LocalDate due, String said) {
-    assertThat(new SpokenDeadline(due, "上午").weekday(today)).isEqualTo(Optional.ofNullable(said));
-}
+    @CsvSource({
+        "2026-12-31, 2027-01-02, ",
+        "2026-12-31, 2027-01-03, 周日",
+        "2026-12-31, 2027-01-04, 下周一",
+        "2027-01-03, 2027-01-10, 下周日",
+        "2027-01-03, 2027-01-11, "
+    })
+    void namesTheWeekdayUntilTheEndOfNextWeek(LocalDate today, LocalDate due, String said) {
+        assertThat(new SpokenDeadline(due, "上午").weekday(today)).isEqualTo(Optional.ofNullable(said));
+    }
 
-private static LocalDateTime latestMeaningOf(SpokenDeadline said) {
+    private static LocalDateTime latestMeaningOf(SpokenDeadline said) {
         Matcher words = WORDS.matcher(said.time());
         assertThat(words.matches()).as(said.time()).isTrue();
         LocalDateTime day = said.day().atStartOfDay();

@@ -32,10 +32,8 @@ steps:
       - say: 登记好了，编号 {ticket.number}（{about}）。{ticket.office}最晚{ticket.due}接单。
       - say: 有进展我告诉您。
         as: promise
-      - when: '!ticket.has_picture'
-        then:
-          - say: 有照片直接发来就行。
-            as: hint
+      - say: 有照片直接发来就行。
+        as: hint
 
   # 只是顺口一问，不等回答：居民发来号码就记下，说别的也照常办。
   - when: ticket.needs_phone

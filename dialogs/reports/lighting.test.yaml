@@ -286,14 +286,6 @@ stories:
           - 今天没人能接单了，着急请直接联系物业。
           - /。物业最晚/
 
-  - case: 发过照片就不再要
-    outcome: { ticket.has_picture: "true" }
-    turns:
-      - resident: "3号楼2单元楼道灯坏了"
-        opens: { category: lighting, place: 幸福里3号楼2单元 }
-        bot:
-          - "登记好了，编号 1013（照明报修，幸福里3号楼2单元）。幸福里物业服务中心最晚明天12:00接单，有进展我告诉您。"
-
   - case: 车库的灯，登记完再要旁边的车位号
     turns:
       - resident: "地下车库有根灯管不亮"

@@ -172,10 +172,12 @@ public class DialogRunner {
                 replies.add(context.release().notices().part(ReplyPart.Kind.RECEIPT, notice, Map.of()));
             }
             String unchanged = values.remove(DialogActionExecutor.UNCHANGED);
-            int said = replies.size();
+            boolean hasPicture = values.remove(DialogActionExecutor.HAS_PICTURE) != null;
+int said = replies.size();
             EngineResult result = turn(new Input.Outcome(values, outcome.offered()));
             List<ReplyPart> since = replies.subList(said, replies.size());
-            if (unchanged != null && since.removeIf(part -> part.is(ReplyPart.Kind.RECEIPT))) {
+            since.removeIf(part -> hasPicture && part.is(ReplyPart.Kind.HINT));
+if (unchanged != null && since.removeIf(part -> part.is(ReplyPart.Kind.RECEIPT))) {
                 since.add(0, context.release().notices().part(ReplyPart.Kind.RECEIPT, unchanged, values));
             }
             if (action instanceof DialogAction.OpenTicket open && isReport(open)) {

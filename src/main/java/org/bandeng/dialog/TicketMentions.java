@@ -118,12 +118,12 @@ public final class TicketMentions {
         String office = part.values().getOrDefault(OFFICE, "");
         boolean named = !office.isEmpty() && office.equals(lastOffice);
         boolean onlyTicket = isOnlyTicket(part.ticket());
-        if (!office.isEmpty() && text.contains(office)) {
+        // The category after a number may hold the word 物业, too.
+if (!office.isEmpty() && text.contains(office) && mention.group(1) == null) {
             lastOffice = office;
         }
         if (mention.group().equals("{" + OFFICE + "}")) {
-            String they = texts.render("same-office", Map.of());
-            return named && they.length() < text.length() ? they : text;
+            return named ? texts.render("same-office", Map.of()) : text;
         }
         if (mention.group().equals("{" + LINE + "}")) {
             String line = named ? text.replace("（" + office + "，", "（") : text;

@@ -1,5 +1,6 @@
 package org.bandeng.interpreter;
 
+import org.bandeng.nlu.Understanding;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -7,10 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Scripts;
 import org.bandeng.nlu.Analysis;
 
 /** Lets the sentences of a story vote for its category. People name their problem first, and then its history and effects. */
-record CategoryVote(ScriptChoice choice) {
+record CategoryVote(Scripts scripts, Understanding understanding) {
 
     private static final double FIRST_WEIGHT = 3;
 
@@ -20,9 +22,12 @@ record CategoryVote(ScriptChoice choice) {
     /** Each sentence costs a run of the model. */
     private static final int MAX_SENTENCES = 8;
 
-    /** Returns empty if no sentence points to a category of reports. */
-    Optional<Script> among(List<String> sentences) {
-        Optional<Script> sure = choice.specific(sentences.get(0))
+    /**
+ * Returns empty if no category of reports gets the least vote.
+ *
+ * @param first the category of the first sentence by itself
+ */
+Optional<Script> among(List<String> sentences, Optional<Script> first, double least) { Optional<Script> sure = first
                 .filter(script -> script.isConcrete()
                         && !script.answersQuestions()
                         && votes(sentences.get(0)).getOrDefault(script.name(), 0.0) >= Analysis.CONFIDENCE_THRESHOLD);
@@ -33,18 +38,18 @@ record CategoryVote(ScriptChoice choice) {
         votes(sentences.get(0)).forEach((name, vote) -> sums.put(name, FIRST_WEIGHT * vote));
         sentences.stream().limit(MAX_SENTENCES).skip(1).forEach(later -> votes(later)
                 .forEach((name, vote) -> sums.merge(name, weightOf(name) * vote, Double::sum)));
-        return choice.scripts().reportScripts().stream()
+        return scripts.reportScripts().stream()
                 .filter(script ->
-                        !script.answersQuestions() && sums.getOrDefault(script.name(), 0.0) >= ScriptChoice.POSSIBLE)
+                        !script.answersQuestions() && sums.getOrDefault(script.name(), 0.0) >= least)
                 .max(Comparator.comparingDouble(script -> sums.getOrDefault(script.name(), 0.0)));
     }
 
     private double weightOf(String category) {
-        return choice.scripts().named(category).filter(Script::isConcrete).isPresent() ? 1 : IN_PASSING_WEIGHT;
+        return scripts.named(category).filter(Script::isConcrete).isPresent() ? 1 : IN_PASSING_WEIGHT;
     }
 
     private Map<String, Double> votes(String sentence) {
-        return choice.understanding().categories(sentence).stream()
+        return understanding.categories(sentence).stream()
                 .collect(Collectors.toMap(Analysis.Guess::category, Analysis.Guess::probability));
     }
 }

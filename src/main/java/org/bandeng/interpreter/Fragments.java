@@ -5,6 +5,7 @@ import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.PlainText;
 import org.bandeng.nlu.Understanding;
+import org.bandeng.nlu.danger.DangerSigns;
 import org.bandeng.nlu.danger.Hazard;
 
 /** Reads a few words together with the subject that came as a message of its own: 道闸 or 我爸, then 不动了. */
@@ -37,7 +38,7 @@ final class Fragments {
     /** Only doubtful words that fit both a body and a machine lose their alarm, and only if the whole is a report. */
     private static boolean isFaultOf(String subject, String text, Situation situation, Understanding understanding) {
         return AnswerPatterns.describesProblem(text)
-                && understanding.detectEmergency(text, 0).equals(Hazard.ILLNESS.kind())
+                && kindOf(text, understanding).equals(Hazard.ILLNESS.kind())
                 && understanding.emergencyProbability(text) < Thresholds.CLEAR_ALARM
                 && understanding.categories(subject + text).stream()
                         .limit(1)
@@ -45,7 +46,13 @@ final class Fragments {
                         .anyMatch(Script::asksForPlace);
     }
 
-    private static boolean isShort(String words) {
+    /** Words that would only get the question about danger have a kind, too. */
+private static String kindOf(String text, Understanding understanding) {
+String alarm = understanding.detectEmergency(text, 0);
+return alarm.isEmpty() ? understanding.analyses().dangerSign(text).map(DangerSigns.Sign::kind).orElse("") : alarm;
+}
+
+private static boolean isShort(String words) {
         String plain = PlainText.withoutAddress(words);
         return !plain.isEmpty() && plain.length() <= LONGEST;
     }

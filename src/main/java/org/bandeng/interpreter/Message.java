@@ -155,7 +155,7 @@ public final class Message {
     }
 
     public Optional<DangerSigns.Sign> dangerSign() {
-        return analyses().dangerSign(text);
+        return analyses().dangerSign(sentence);
     }
 
     /** Returns what is known of an emergency once this message is added. */

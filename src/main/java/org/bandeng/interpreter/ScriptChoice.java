@@ -16,7 +16,7 @@ import org.bandeng.nlu.Understanding;
 public record ScriptChoice(Scripts scripts, Understanding understanding) {
 
     /** A less probable category is no better than the catch-all script. */
-    static final double POSSIBLE = 0.2;
+    private static final double POSSIBLE = 0.2;
 
     /** People mention some subjects beside their real one, so those need a higher probability. */
     private static final double PROBABLE = 0.5;
@@ -33,8 +33,7 @@ public record ScriptChoice(Scripts scripts, Understanding understanding) {
         return taught(words)
                 .or(() -> written(words).filter(Script::opensTicket))
                 .or(() -> sentences.size() > 1
-                        ? new CategoryVote(this)
-                                .among(sentences)
+                        ? new CategoryVote(scripts, understanding).among(sentences, specific(sentences.get(0)), POSSIBLE)
                                 .filter(script -> !script.equals(catchAll().orElse(null)))
                         : byKeyword(words).or(() -> byModel(words)));
     }

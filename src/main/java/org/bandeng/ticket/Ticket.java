@@ -63,7 +63,7 @@ public record Ticket(
         Instant openedAt,
         Instant updatedAt) {
 
-    private static final int MAX_SUMMARY_LENGTH = 10_000;
+    public static final int MAX_SUMMARY_LENGTH = 10_000;
 
     /** A push must leave room for the deadline and the buttons. */
     private static final int LONGEST_IN_PUSH = 400;
@@ -143,9 +143,10 @@ public record Ticket(
                 .withVersion(1);
     }
 
-    /** Returns as much of the summary as fits into a push. */
+    /** Returns as much of the summary as fits into a push. Corrections stand at its end. */
     public String shortSummary() {
-        return Excerpt.of(summary, LONGEST_IN_PUSH);
+        int end = LONGEST_IN_PUSH / 4;
+return summary.length() <= LONGEST_IN_PUSH ? summary : Excerpt.of(summary, LONGEST_IN_PUSH - end) + Excerpt.end(summary, end);
     }
 
     /** Returns whether the summary ends with these words, as a piece of their own or as a correction. */

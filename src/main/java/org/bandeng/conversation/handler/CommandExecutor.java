@@ -86,7 +86,7 @@ public class CommandExecutor {
         String story = plan.storyOf(decision);
         MessageContext context = given.withUnderstood(given.understood().withStory(story));
         return execute(decision, plan.situation(), context)
-                .delayUntil(result -> story.isEmpty() || plan.text().length() <= LONGEST_BARE_COMMAND
+                .delayUntil(result -> story.isEmpty() || context.reader().mask(plan.text()).length() <= LONGEST_BARE_COMMAND
                         ? Mono.empty()
                         : actions.execute(new DialogAction.KeepWords(story), context));
     }

@@ -106,7 +106,7 @@ public class GeneralHandlers implements CommandHandlers {
     }
 
     private Mono<TurnResult> passOn(GeneralCommand.PassOn command, MessageContext context) {
-        boolean noted = command.notice().equals(GeneralCommand.PassOn.BESIDE_NOTE);
+        boolean noted = command.equals(GeneralCommand.PassOn.BESIDE_NOTE);
         if (noted && context.resident().isWithStaff() && context.before().passedOnAt() != null) {
             // Earlier words still wait, and staff need no second alert.
             return Mono.empty();

@@ -42,8 +42,10 @@ public final class PlaceWords {
 
     /** Returns the first spot that a worker can find without a building: 小区大门外. Empty if the report begins inside one. */
     public static String spotIn(String report) {
-        return Clauses.of(report).stream()
-                .takeWhile(clause -> !fitAnyBuilding(clause))
+        List<String> clauses = Clauses.of(report);
+// 老伴在公园遛弯，家里暖气不热 names the spot only in passing.
+boolean indoorsToo = fitAnyBuilding(report);
+return clauses.stream().takeWhile(clause -> !fitAnyBuilding(clause)).filter(clause -> !indoorsToo || AnswerPatterns.describesProblem(clause))
                 .flatMap(clause -> SPOT.matcher(clause).results())
                 .map(spot -> spot.group(1))
                 .findFirst()

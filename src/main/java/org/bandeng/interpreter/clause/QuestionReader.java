@@ -73,14 +73,13 @@ public record QuestionReader(Situation situation, Clause said) {
     }
 
     /**
-     * Returns the questions of a story that want an answer. A long text has them only at its end, and one that the bot could not answer
-     * must surely be meant as a question. Staff read the others in the ticket's text.
-     */
+     * Returns the questions of a story that want an answer. A long text has them only at its end, and only plain ones. Staff read the
+ * others in the ticket's text.
+ */
     public List<AskedQuestion> inStory() {
         List<AskedQuestion> all = read();
-        int end = said.isChat()
-                ? -1
-                : besides(all, said).stream()
+        if (said.isChat()) { return all; }
+int end = besides(all, said).stream()
                         .filter(clause -> !clause.has(Cue.THANKS))
                         .mapToInt(clause -> said.text().lastIndexOf(clause.text()))
                         .max()
@@ -94,8 +93,7 @@ public record QuestionReader(Situation situation, Clause said) {
         Clause words = said.read(question.words());
         boolean vague = question.topic() == Topic.OTHER || (question.topic() == Topic.GENERAL && !isKnown(words));
         return question.topic().isAboutOffice()
-                || (said.isChat() && !vague)
-                || ((said.isChat() || !vague) && total(learnedTopics(words)) >= Thresholds.IN_STORY);
+                || (!vague && total(learnedTopics(words)) >= Thresholds.IN_STORY);
     }
 
     /** Returns the clauses that are none of the questions. */

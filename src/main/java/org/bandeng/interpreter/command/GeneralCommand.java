@@ -111,8 +111,8 @@ public sealed interface GeneralCommand extends Command {
      */
     record PassOn(String notice) implements GeneralCommand {
 
-        /** The notice for words that their subject has got already. */
-        public static final String BESIDE_NOTE = "passed-on-too";
+        /** For words that their subject has got already. */
+public static final PassOn BESIDE_NOTE = new PassOn("passed-on-too");
     }
 
     /** Holds nothing that the bot can read, such as a link or a placeholder of WeChat. */

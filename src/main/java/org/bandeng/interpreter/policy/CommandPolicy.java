@@ -112,18 +112,9 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
     public static boolean onlyAdds(Decision decision) {
         return decision instanceof Decision.Execute
                 && decision.any(SubjectRule::adds)
-                && decision.all(command -> SubjectRule.adds(command) || command.equals(UnknownWords.FOR_STAFF));
+                && decision.all(command -> SubjectRule.adds(command) || command.equals(GeneralCommand.PassOn.BESIDE_NOTE));
     }
 
     /** Returns whether a decision leaves the words with their subject, also if it urges, raises or answers something for them. */
-    public static boolean keepsWords(Decision decision) {
-        return decision instanceof Decision.Execute
-                && decision.all(command -> SubjectRule.adds(command)
-                        || command.equals(UnknownWords.FOR_STAFF)
-                        || command.is(
-                                CorrectionCommand.ReplaceCategory.class,
-                                FollowUpCommand.Urge.class,
-                                FollowUpCommand.RaisePriority.class,
-                                FollowUpCommand.AskAbout.class));
-    }
+    public static boolean keepsWords(Decision decision) { return SubjectRule.keepsWords(decision); }
 }

@@ -70,7 +70,7 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
             Input.Words whole = atNamedPlace(first.withText(said.text()), said.words());
             matters.set(
                     0,
-                    said.sentences().size() > 1 ? whole.forScript(turn.reports().category(said.text())) : whole);
+                    said.sentences().size() > 1 || (given.size() > 1 && !isSurelySeveral()) ? whole.forScript(turn.reports().category(said.text())) : whole);
         } else if (!framing.isEmpty()) {
             matters.set(0, first.withText(inOrder(Stream.concat(Stream.of(first), framing.stream()))));
         }
@@ -104,20 +104,17 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
         NewMatter.Earlier earlier =
                 new NewMatter.Earlier(before.script(), before.text(), NewMatter.placeIn(before), false);
         NewMatter evidence = new NewMatter(words, part.at(words.place()), words.probability(Label::isReport));
-        // One ticket loses no words, while a needless second one sends somebody out for nothing.
-        boolean several = turn.readings()
-                        .where(reading -> reading.labels().stream()
-                                        .filter(Label::isReport)
-                                        .count()
-                                > 1)
-                        .total()
-                >= Thresholds.TO_ACT;
-        return several
+        return isSurelySeveral()
                 && (said.announcesMatterAt(Math.max(1, words.start()))
                         || (said.isChat() ? evidence.leaves(earlier) : evidence.hasCueOrPlace(earlier)));
     }
 
-    private Input.Words with(Input.Words matter, Input.Words part) {
+    /** One ticket loses no words, while a needless second one sends somebody out for nothing. */
+private boolean isSurelySeveral() {
+return turn.readings().where(reading -> reading.labels().stream().filter(Label::isReport).count() > 1).total() >= Thresholds.TO_ACT;
+}
+
+private Input.Words with(Input.Words matter, Input.Words part) {
         return atNamedPlace(matter.withText(inOrder(Stream.of(matter, part))), part);
     }
 

@@ -18,7 +18,10 @@ import org.bandeng.interpreter.command.GeneralCommand;
 /** Keeps a story whole: a report has all the words of its messages, and each piece votes for its category. */
 record StoryRule(Turn turn, Clause said, Decision decision) {
 
-    StoryRule(Turn turn) {
+    /** By themselves, these are the sender's own business, which the repairer need not read. */
+private static final Class<?>[] PERSONAL = {GeneralCommand.Ask.class, GeneralCommand.RequestPerson.class, GeneralCommand.SetHome.class, GeneralCommand.SetContact.class, GeneralCommand.Inform.class};
+
+StoryRule(Turn turn) {
         this(turn, turn.said(), turn.decision());
     }
 
@@ -45,7 +48,7 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
                         GeneralCommand.Feature.class,
                         GeneralCommand.AnswerFeature.class,
                         GeneralCommand.Work.class)
-                || (decision.has(GeneralCommand.Ask.class) && said.announcesMatter());
+                || (decision instanceof Decision.Execute && decision.all(command -> command.is(PERSONAL)));
         return Optional.of(about.ticket())
                 .filter(ticket -> !otherMatter && ticket.isOwn() && ticket.status() == KnownTicket.Status.DISPATCHED)
                 .filter(ticket -> decision.named().allMatch(ticket::equals));
@@ -76,7 +79,7 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
 
     /** A category that differs from the vote so far is somebody's choice, and stays. */
     private Optional<Command> otherCategory(KnownTicket ticket) {
-        if (turn.isChosen() || turn.isAside() || !CommandPolicy.keepsWords(decision)) {
+        if (turn.isChosen() || turn.isAside() || !SubjectRule.keepsWords(decision)) {
             return Optional.empty();
         }
         List<String> pieces = new ArrayList<>(List.of(ticket.words()));

@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.policy;
 
+import org.bandeng.interpreter.command.CorrectionCommand;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -195,7 +196,7 @@ record SubjectRule(
         double probability = turn.readings()
                 .labelled(label -> label.isReport() || label.verb() == Verb.ASK)
                 .total();
-        return probability >= (said.isChat() ? Thresholds.MAYBE_REPORT : Thresholds.TO_ACT)
+        return probability >= (said.isChat() ? Thresholds.MAYBE_REPORT : Thresholds.LIKELY)
                 && said.isUnlike(about.ticket().script());
     }
 
@@ -225,7 +226,18 @@ record SubjectRule(
                         .allMatch(kind -> kind.name().equals(about.ticket().script()));
     }
 
-    static boolean adds(Command command) {
+    static boolean keepsWords(Decision decision) {
+        return decision instanceof Decision.Execute
+                && decision.all(command -> adds(command)
+                        || command.equals(GeneralCommand.PassOn.BESIDE_NOTE)
+                        || command.is(
+                                CorrectionCommand.ReplaceCategory.class,
+                                FollowUpCommand.Urge.class,
+                                FollowUpCommand.RaisePriority.class,
+                                FollowUpCommand.AskAbout.class));
+    }
+
+static boolean adds(Command command) {
         return (command instanceof FollowUpCommand about
                         && (about instanceof FollowUpCommand.Comment
                                 || !about.reply().equals("words"))

@@ -16,23 +16,12 @@ import org.bandeng.interpreter.command.Verb;
 /** Brings words that fit nothing to a person. They may be a cry for help that no model has recognized. */
 record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision) {
 
-    /** A note does all that these ask for. */
-    private static final Set<Verb> TELLING = Set.of(
-            Verb.START,
-            Verb.COMMENT,
-            Verb.ADD_DETAIL,
-            Verb.ANSWER,
-            Verb.CORRECT,
-            Verb.SKIP,
-            Verb.REPEAT_QUESTION,
-            Verb.UNCLEAR,
-            Verb.SET_CONTACT);
+    
 
     /** Fewer letters are a slip, or the first piece of a sentence. */
     private static final int FEWEST_LETTERS = 3;
 
-    /** Shows staff that words on a ticket or in a report wait for them. */
-    static final Command FOR_STAFF = new GeneralCommand.PassOn(GeneralCommand.PassOn.BESIDE_NOTE);
+    
 
     UnknownWords(Turn turn) {
         this(turn, turn.said(), turn.readings(), turn.decision());
@@ -69,30 +58,15 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
             return decision.flatMap(command -> turn.isSmallTalk(command) ? Stream.empty() : Stream.of(command))
                     .map(command -> fitsNothing(command) && !turn.isAsked() ? passOn() : command);
         }
-        if (isOnlyNoted() && mayWantMore()) {
-            Command passOn = turn.isAside() && turn.message().mayTellOfHarm() ? passOn() : FOR_STAFF;
-            return decision.withCommands(Stream.concat(decision.commands().stream(), Stream.of(passOn))
-                    .toList());
-        }
-        Command only = decision.only();
+        if (turn.isAside() && turn.message().mayTellOfHarm() && decision.any(SubjectRule::adds)) {
+    return with(passOn(), decision.commands().stream());
+}
+Command only = decision.only();
         if (only == null || turn.isAsked() || !fitsNothing(only) || isOpening()) {
             return decision;
         }
         // What may be a report still gets the question what has happened.
         return with(passOn(), Stream.of(only).filter(any -> isLikely(Thresholds.MAYBE_REPORT)));
-    }
-
-    private boolean isOnlyNoted() {
-        return decision instanceof Decision.Execute
-                && decision.all(command -> command.isNote()
-                        || command.is(DialogCommand.AddDetail.class, CorrectionCommand.ReplaceCategory.class));
-    }
-
-    /** Returns whether the best guess was a command that has not run, or none at all. */
-    private boolean mayWantMore() {
-        return readings.best().stream()
-                .flatMap(best -> best.labels().stream())
-                .anyMatch(label -> label.isAside() || label.kind().equals("chat") || !TELLING.contains(label.verb()));
     }
 
     /** The question about danger gives the numbers to call itself. */

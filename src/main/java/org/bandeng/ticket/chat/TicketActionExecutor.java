@@ -27,6 +27,7 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
+import org.bandeng.ticket.Confidentiality;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.PriorityService;
@@ -112,12 +113,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                                 action.ticket(), "changed", context, ticket -> recategorize(ticket, action, context))),
                 values(
                         DialogAction.ReplaceCategory.class,
-                        (action, context) -> attempt(
-                                action.ticket(),
-                                "changed",
-                                context,
-                                ticket -> ticketCorrections.replaceCategory(
-                                        ticket.number(), action.category(), action.title()))),
+                        this::replaceCategory),
                 silent(DialogAction.KeepWords.class, this::keepWords),
                 values(DialogAction.NoteParking.class, this::noteParking),
                 values(DialogAction.RetractRating.class, this::retractRating),
@@ -319,7 +315,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                                 (values, due) -> with(values, "ticket.needs_phone", String.valueOf(due)))
                         .zipWith(
                                 Arrival.current().map(Arrival::hasRecentMedia).defaultIfEmpty(false),
-                                (values, sent) -> with(values, "ticket.has_picture", String.valueOf(sent)))
+                                (values, sent) -> sent ? with(values, HAS_PICTURE, "true") : values)
                         .flatMap(values -> takePictures(opened, context)
                                 .map(moved -> with(values, NOTICE, "picture-moved"))
                                 .defaultIfEmpty(values)));
@@ -501,7 +497,11 @@ class TicketActionExecutor implements DialogActionExecutor {
                 : Mono.empty();
     }
 
-    private Mono<Ticket> keepWords(DialogAction.KeepWords keep, MessageContext context) {
+    private Mono<Map<String, String>> replaceCategory(DialogAction.ReplaceCategory action, MessageContext context) {
+return attempt(action.ticket(), "changed", context, ticket -> ticketCorrections.replaceCategory(ticket.number(), action.category(), action.title(), Confidentiality.of(context.release().scripts())));
+}
+
+private Mono<Ticket> keepWords(DialogAction.KeepWords keep, MessageContext context) {
         String message = context.understood().text();
         return findReportedOrFollowed(keep.ticket(), context)
                 .filter(ticket -> !ticket.summary().contains(message))

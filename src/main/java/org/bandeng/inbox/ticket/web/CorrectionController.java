@@ -128,7 +128,7 @@ class CorrectionController {
                 .edit(
                         number,
                         form.number("version"),
-                        form.text("words", 500),
+                        form.text("words", Ticket.MAX_SUMMARY_LENGTH),
                         form.user().id())
                 .as(ticketActions::refreshPagesAfter)
                 .map(TicketController::redirectTo);

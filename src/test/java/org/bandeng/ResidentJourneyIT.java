@@ -80,7 +80,7 @@ class ResidentJourneyIT {
         String registered = auntLi.says("6号楼1单元楼道灯坏了");
         assertThat(registered)
                 .as("place and kind of lamp were said already")
-                .contains("登记好了", "编号", "幸福里物业服务中心", "照片")
+                .contains("登记好了", "编号", "。物业最晚", "照片")
                 .doesNotContain("几单元", "哪里的灯");
         TicketNumber number = TestResident.numberIn(registered);
         assertThat(auntLi.sendsPicture("media-of-a-dark-stairwell")).contains("照片收到了，已加到编号 " + number);

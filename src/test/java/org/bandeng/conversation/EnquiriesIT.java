@@ -28,7 +28,7 @@ class EnquiriesIT extends TownStories {
     void thePropertysBusinessGoesToThePropertyOffice() {
         TestResident asker = TestResident.of(program);
 
-        assertThat(asker.says("物业费发票怎么开")).contains("幸福里物业服务中心");
+        assertThat(asker.says("物业费发票怎么开")).contains("请物业核实");
         assertThat(new ResidentTickets(program, asker).each("place_id is not null"))
                 .containsExactly(true);
         assertThat(TestResident.of(program).says("港澳通行证怎么签注")).contains("社区服务中心");

@@ -113,10 +113,10 @@ class AccountKindsIT {
         assertThat(says(newPhone(), "人工")).contains("给您留言", "请回复“消息”").doesNotContain("回复您");
 
         play(AccountKind.VERIFIED_SUBSCRIPTION);
-        assertThat(says(newPhone(), "人工")).contains("在这里回复您", "两天内");
+        assertThat(says(newPhone(), "人工")).contains("在这里回复您", "两天没消息");
 
         play(AccountKind.VERIFIED_SERVICE);
-        assertThat(says(newPhone(), "人工")).doesNotContain("留言", "两天内");
+        assertThat(says(newPhone(), "人工")).doesNotContain("留言", "两天");
     }
 
     @Test

@@ -124,7 +124,7 @@ class SetupGuideIT {
         String facts = "/inbox/setup/facts";
         admin.fillIn(page(facts), facts, "door-card=门禁卡到东门岗亭办。", "parking-fee=");
         SandboxPlay.says(new Clerk(program), "门禁卡丢了怎么补", "东门岗亭");
-        SandboxPlay.says(new Clerk(program), "车位多少钱一个月", "幸福里物业服务中心核实");
+        SandboxPlay.says(new Clerk(program), "车位多少钱一个月", "请物业核实");
         assertThat(open()).doesNotContain("facts");
     }
 

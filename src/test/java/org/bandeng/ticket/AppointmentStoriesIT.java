@@ -197,7 +197,7 @@ class AppointmentStoriesIT extends TownStories {
                 .set(number, Actor.steward(stored(number).assignee()), in(10, 9), "")
                 .block();
         assertThat(stored(number).dueAt()).isEqualTo(in(10, 13).end());
-        assertThat(hears(auntLi, "日下午办好")).contains("上午9点");
+        assertThat(hears(auntLi, "下周四下午办好")).contains("上午9点");
 
         assertThat(auntLi.says("取消上门")).contains("这一单现在最晚");
         assertThat(stored(number).dueAt()).isEqualTo(limit);

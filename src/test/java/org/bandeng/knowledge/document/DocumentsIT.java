@@ -216,7 +216,7 @@ class DocumentsIT {
         auntLi.reports("3号楼2单元501我家厨房水龙头漏水");
 
         assertThat(auntLi.says("来人要钱不")).contains("更换水龙头人工费20元", "依据：户内维修收费表");
-        assertThat(auntLi.says("收费吗")).contains("费用我说不准", "请幸福里物业服务中心答复您").doesNotContain("20元");
+        assertThat(auntLi.says("收费吗")).contains("费用我说不准", "请物业答复您").doesNotContain("20元");
     }
 
     @Test

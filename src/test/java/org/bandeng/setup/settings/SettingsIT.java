@@ -139,7 +139,7 @@ class SettingsIT extends TownStories {
                         added + ".examples", "快递柜打不开\n快递柜坏了取不了件\n丰巢柜门不弹开"));
         assertThat(preview.select("#changes ins")).hasSize(2);
         Document saved = save(preview);
-        assertThat(TestResident.of(program).says("东门的快递柜死活打不开了")).contains("不能等", "先别硬撬柜门。");
+        assertThat(TestResident.of(program).says("东门的快递柜死活打不开了")).contains("已经通知人了", "先别硬撬柜门。");
         assertThat(release().cannotWait("电梯停了", FileDirectory.demo(), LocalDate.of(2026, 7, 1)))
                 .isFalse();
         undo(saved);

@@ -241,12 +241,12 @@ class ConversationRepairIT {
     @ValueSource(strings = {"什么声音 我说的是电动车", "是同一件事", "我是补充一下"})
     void aDetailThatWasTakenForAReportReturnsToItsTicket(String protest) {
         auntLi.reports("11号楼3单元有人把电动车推上楼");
-        assertThat(auntLi.says("有人半夜唱歌吵得睡不着觉")).contains("从哪里来");
+        assertThat(auntLi.says("对面楼有人半夜唱歌吵得睡不着觉")).contains("从哪里来");
 
         assertThat(auntLi.says(protest)).contains("已经记到");
 
         assertThat(herTickets("(select note from ticket_event where ticket_id = t.id order by id desc limit 1)"))
-                .containsExactly("有人半夜唱歌吵得睡不着觉，" + protest);
+                .containsExactly("对面楼有人半夜唱歌吵得睡不着觉，" + protest);
     }
 
     @ParameterizedTest
@@ -383,7 +383,7 @@ class ConversationRepairIT {
     @Test
     void aWithdrawalByNameLeavesTheOpenReportAlone() {
         auntLi.reports("我家厨房下水堵了 12号楼3单元1805");
-        auntLi.says("另外有盏路灯不亮");
+        auntLi.says("另外小区里有盏路灯不亮");
 
         assertThat(saysAndConfirms("下水那个不用了 灯还得修", true)).contains("撤回了", "几号楼");
 

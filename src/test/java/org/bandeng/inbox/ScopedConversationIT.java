@@ -59,7 +59,7 @@ class ScopedConversationIT {
 
     @Test
     void theComplaintIsNeitherShownNorFound() throws Exception {
-        assertThat(auntLi.says("楼上半夜敲架子鼓太吵了")).doesNotContain("编号");
+        assertThat(auntLi.says("对面楼半夜敲架子鼓太吵了")).doesNotContain("编号");
         assertThat(everythingOf(handler, "架子鼓")).as("before the ticket exists").doesNotContain("架子鼓", "噪音");
         TicketNumber noise = auntLi.reports("5号楼1单元");
         auntLi.sendsPicture("the-drums");

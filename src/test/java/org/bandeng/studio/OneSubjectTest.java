@@ -77,7 +77,6 @@ class OneSubjectTest {
         assertThat(talk.say("是盖商场的工地").reply()).isEqualTo("这句也记上了。");
 
         talk.say("另一件事");
-        talk.say("12号楼后面");
 
         assertThat(talk.opened()).singleElement().satisfies(ticket -> assertThat(ticket.words())
                 .startsWith("工地的灯光整夜照着"));

@@ -7,9 +7,8 @@ import reactor.core.publisher.Mono;
 /** The port that executes the actions of scripts. */
 public interface DialogActionExecutor {
 
-/** Set in the outcome of a new ticket whose reporter has sent a picture already. The receipt then has no hint that asks for one. */
-String HAS_PICTURE = "#has-picture";
-
+    /** Set in the outcome of a new ticket whose reporter has sent a picture already. The receipt then has no hint that asks for one. */
+    String HAS_PICTURE = "#has-picture";
 
     /** The value of an outcome that names a notice. It is said before the script goes on, so it needs no line in any script. */
     String NOTICE = "notice";

@@ -173,11 +173,11 @@ public class DialogRunner {
             }
             String unchanged = values.remove(DialogActionExecutor.UNCHANGED);
             boolean hasPicture = values.remove(DialogActionExecutor.HAS_PICTURE) != null;
-int said = replies.size();
+            int said = replies.size();
             EngineResult result = turn(new Input.Outcome(values, outcome.offered()));
             List<ReplyPart> since = replies.subList(said, replies.size());
             since.removeIf(part -> hasPicture && part.is(ReplyPart.Kind.HINT));
-if (unchanged != null && since.removeIf(part -> part.is(ReplyPart.Kind.RECEIPT))) {
+            if (unchanged != null && since.removeIf(part -> part.is(ReplyPart.Kind.RECEIPT))) {
                 since.add(0, context.release().notices().part(ReplyPart.Kind.RECEIPT, unchanged, values));
             }
             if (action instanceof DialogAction.OpenTicket open && isReport(open)) {

@@ -125,10 +125,13 @@ final class AnswerHandler {
     /** What is still unclear after the second question goes to staff as it is. */
     void evade(Input.Words words, Script script, DialogFrame top) {
         if (script.isFallback() && wasAskedAgain(top) && !words.text().isEmpty()) {
-            answer(words, script, top); } else if (asksForPlace(script, top) && script.opensTicket() && top.tries() == 0) {
-// 好的 and 等我看看 only put the answer off.
-turn.replaceTop(top.withFailedAttempt()); runner.run(null);
-} else { askAgain(script, top);
+            answer(words, script, top);
+        } else if (asksForPlace(script, top) && script.opensTicket() && top.tries() == 0) {
+            // 好的 and 等我看看 only put the answer off.
+            turn.replaceTop(top.withFailedAttempt());
+            runner.run(null);
+        } else {
+            askAgain(script, top);
         }
     }
 

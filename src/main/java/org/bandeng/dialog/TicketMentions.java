@@ -119,7 +119,7 @@ public final class TicketMentions {
         boolean named = !office.isEmpty() && office.equals(lastOffice);
         boolean onlyTicket = isOnlyTicket(part.ticket());
         // The category after a number may hold the word 物业, too.
-if (!office.isEmpty() && text.contains(office) && mention.group(1) == null) {
+        if (!office.isEmpty() && text.contains(office) && mention.group(1) == null) {
             lastOffice = office;
         }
         if (mention.group().equals("{" + OFFICE + "}")) {

@@ -56,7 +56,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         register("ticket", "ticket.fresh", ValueType.FLAG, 2, "登记还不到半小时");
         register("ticket", "ticket.today", ValueType.FLAG, 2, "是当天要办的事");
         register("ticket", "ticket.unattended", ValueType.FLAG, 2, "是当天要办的事，可今天没人能接单了");
-        
+
         register("ticket", "ticket.needs_phone", ValueType.FLAG, 2, "刚开的单要进屋修，没有居民的电话，以前也没问过");
         register("ticket", "ticket.assignee", ValueType.TEXT, 20, "接单的人，还没人接是空的");
         register(

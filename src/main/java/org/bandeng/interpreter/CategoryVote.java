@@ -1,6 +1,5 @@
 package org.bandeng.interpreter;
 
-import org.bandeng.nlu.Understanding;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.stream.Collectors;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.nlu.Analysis;
+import org.bandeng.nlu.Understanding;
 
 /** Lets the sentences of a story vote for its category. People name their problem first, and then its history and effects. */
 record CategoryVote(Scripts scripts, Understanding understanding) {
@@ -23,14 +23,14 @@ record CategoryVote(Scripts scripts, Understanding understanding) {
     private static final int MAX_SENTENCES = 8;
 
     /**
- * Returns empty if no category of reports gets the least vote.
- *
- * @param first the category of the first sentence by itself
- */
-Optional<Script> among(List<String> sentences, Optional<Script> first, double least) { Optional<Script> sure = first
-                .filter(script -> script.isConcrete()
-                        && !script.answersQuestions()
-                        && votes(sentences.get(0)).getOrDefault(script.name(), 0.0) >= Analysis.CONFIDENCE_THRESHOLD);
+     * Returns empty if no category of reports gets the least vote.
+     *
+     * @param first the category of the first sentence by itself
+     */
+    Optional<Script> among(List<String> sentences, Optional<Script> first, double least) {
+        Optional<Script> sure = first.filter(script -> script.isConcrete()
+                && !script.answersQuestions()
+                && votes(sentences.get(0)).getOrDefault(script.name(), 0.0) >= Analysis.CONFIDENCE_THRESHOLD);
         if (sure.isPresent()) {
             return sure;
         }
@@ -39,8 +39,7 @@ Optional<Script> among(List<String> sentences, Optional<Script> first, double le
         sentences.stream().limit(MAX_SENTENCES).skip(1).forEach(later -> votes(later)
                 .forEach((name, vote) -> sums.merge(name, weightOf(name) * vote, Double::sum)));
         return scripts.reportScripts().stream()
-                .filter(script ->
-                        !script.answersQuestions() && sums.getOrDefault(script.name(), 0.0) >= least)
+                .filter(script -> !script.answersQuestions() && sums.getOrDefault(script.name(), 0.0) >= least)
                 .max(Comparator.comparingDouble(script -> sums.getOrDefault(script.name(), 0.0)));
     }
 

@@ -47,12 +47,18 @@ final class Fragments {
     }
 
     /** Words that would only get the question about danger have a kind, too. */
-private static String kindOf(String text, Understanding understanding) {
-String alarm = understanding.detectEmergency(text, 0);
-return alarm.isEmpty() ? understanding.analyses().dangerSign(text).map(DangerSigns.Sign::kind).orElse("") : alarm;
-}
+    private static String kindOf(String text, Understanding understanding) {
+        String alarm = understanding.detectEmergency(text, 0);
+        return alarm.isEmpty()
+                ? understanding
+                        .analyses()
+                        .dangerSign(text)
+                        .map(DangerSigns.Sign::kind)
+                        .orElse("")
+                : alarm;
+    }
 
-private static boolean isShort(String words) {
+    private static boolean isShort(String words) {
         String plain = PlainText.withoutAddress(words);
         return !plain.isEmpty() && plain.length() <= LONGEST;
     }

@@ -33,7 +33,8 @@ public record ScriptChoice(Scripts scripts, Understanding understanding) {
         return taught(words)
                 .or(() -> written(words).filter(Script::opensTicket))
                 .or(() -> sentences.size() > 1
-                        ? new CategoryVote(scripts, understanding).among(sentences, specific(sentences.get(0)), POSSIBLE)
+                        ? new CategoryVote(scripts, understanding)
+                                .among(sentences, specific(sentences.get(0)), POSSIBLE)
                                 .filter(script -> !script.equals(catchAll().orElse(null)))
                         : byKeyword(words).or(() -> byModel(words)));
     }

@@ -113,7 +113,11 @@ public record Situation(
                 || reported().stream().anyMatch(ticket -> written.indexOf(ticket.number(), quote.length()) >= 0)) {
             return this;
         }
-        List<KnownTicket> meant = tickets.stream().filter(quoted.or(KnownTicket::isAssigned)).map(ticket -> ticket.isAssigned() ? ticket : ticket.withTold(Duration.ZERO).withLastWord(KnownTicket.LastWord.OURS))
+        List<KnownTicket> meant = tickets.stream()
+                .filter(quoted.or(KnownTicket::isAssigned))
+                .map(ticket -> ticket.isAssigned()
+                        ? ticket
+                        : ticket.withTold(Duration.ZERO).withLastWord(KnownTicket.LastWord.OURS))
                 .toList();
         List<OpenQuestion> open = questions.stream()
                 .filter(question -> !(question instanceof OpenQuestion.OfConfirmation asked)

@@ -146,7 +146,9 @@ public record Ticket(
     /** Returns as much of the summary as fits into a push. Corrections stand at its end. */
     public String shortSummary() {
         int end = LONGEST_IN_PUSH / 4;
-return summary.length() <= LONGEST_IN_PUSH ? summary : Excerpt.of(summary, LONGEST_IN_PUSH - end) + Excerpt.end(summary, end);
+        return summary.length() <= LONGEST_IN_PUSH
+                ? summary
+                : Excerpt.of(summary, LONGEST_IN_PUSH - end) + Excerpt.end(summary, end);
     }
 
     /** Returns whether the summary ends with these words, as a piece of their own or as a correction. */

@@ -111,9 +111,13 @@ public class TicketCorrections {
     }
 
     /** Replaces a guessed category. Returns empty once staff have acted on the ticket, or a neighbour relies on it, or if it would cease to be confidential. */
-public Mono<Ticket> replaceCategory(TicketNumber number, String category, String title, Confidentiality confidential) {
+    public Mono<Ticket> replaceCategory(
+            TicketNumber number, String category, String title, Confidentiality confidential) {
         return transaction.transactional(service.lockAndLoad(number)
-                .filter(ticket -> !confidential.covers(ticket) || confidential.covers(ticket.withCategory(category, title).mapTexts(text -> ""))).filterWhen(ticket -> tickets.history(ticket)
+                .filter(ticket -> !confidential.covers(ticket)
+                        || confidential.covers(
+                                ticket.withCategory(category, title).mapTexts(text -> "")))
+                .filterWhen(ticket -> tickets.history(ticket)
                         .all(event -> event.action() != TicketAction.JOIN
                                 && (event.actor().staff() == null || event.action() == TicketAction.OPEN)))
                 .flatMap(ticket -> recategorizeByReporter(number, category, title)));

@@ -77,9 +77,10 @@ class StoryIT extends TownStories {
 
         assertThat(page("/inbox").text()).contains("等待人工", "电影票买好了");
         assertThat(auntLi.says("查进度")).contains("编号 " + lamp);
-wangFang.does(TicketAction.ACCEPT, lamp, "");
-wangFang.does(TicketAction.RESOLVE, lamp, "换了灯泡");
-assertThat(page("/inbox").text()).doesNotContain("等待人工"); }
+        wangFang.does(TicketAction.ACCEPT, lamp, "");
+        wangFang.does(TicketAction.RESOLVE, lamp, "换了灯泡");
+        assertThat(page("/inbox").text()).doesNotContain("等待人工");
+    }
 
     @ParameterizedTest
     @CsvSource({"我妈八十三了，高龄补贴这个季度咋没到账, other", "老伴的残疾补助两个月没发了是怎么回事, other", "物业强制收取高价电费, property-mgmt"})
@@ -105,38 +106,38 @@ assertThat(page("/inbox").text()).doesNotContain("等待人工"); }
     }
 
     @Test
-void personalBusinessStaysOutOfTheText() {
-    auntLi.reports("3号楼2单元楼道灯坏了");
-    auntLi.says("我家里有点私事想找人工客服单独聊一下可以吗");
+    void personalBusinessStaysOutOfTheText() {
+        auntLi.reports("3号楼2单元楼道灯坏了");
+        auntLi.says("我家里有点私事想找人工客服单独聊一下可以吗");
 
-    assertThat(tickets(auntLi).each("summary")).containsExactly("3号楼2单元楼道灯坏了");
-}
+        assertThat(tickets(auntLi).each("summary")).containsExactly("3号楼2单元楼道灯坏了");
+    }
 
-@Test
-void aConfidentialTicketKeepsItsCategory() {
-    assertThat(auntLi.says("3号楼2单元501那家人太过分了")).contains("不会告诉对方");
-    auntLi.says("纸箱子和垃圾袋天天就那么堆着，臭得要命，苍蝇到处飞，说了好几次也不清理");
-    auntLi.says("垃圾都发臭了也不扔，汤水流得到处都是，保洁也不来打扫，卫生实在是太差了");
+    @Test
+    void aConfidentialTicketKeepsItsCategory() {
+        assertThat(auntLi.says("3号楼2单元501那家人太过分了")).contains("不会告诉对方");
+        auntLi.says("纸箱子和垃圾袋天天就那么堆着，臭得要命，苍蝇到处飞，说了好几次也不清理");
+        auntLi.says("垃圾都发臭了也不扔，汤水流得到处都是，保洁也不来打扫，卫生实在是太差了");
 
-    assertThat(tickets(auntLi).each("category")).containsExactly("neighbour-dispute");
-}
+        assertThat(tickets(auntLi).each("category")).containsExactly("neighbour-dispute");
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"老伴在公园遛弯，家里暖气不热", "孩子在学校门口等我，家里水管漏水了"})
-void aSpotInPassingIsNotThePlace(String words) {
-    assertThat(livingAt("4号楼1单元302").says(words)).contains("登记好了", "4号楼1单元302");
-}
+    @ParameterizedTest
+    @ValueSource(strings = {"老伴在公园遛弯，家里暖气不热", "孩子在学校门口等我，家里水管漏水了"})
+    void aSpotInPassingIsNotThePlace(String words) {
+        assertThat(livingAt("4号楼1单元302").says(words)).contains("登记好了", "4号楼1单元302");
+    }
 
-@Test
-void noHintAsksForAPhotoThatHasCome() {
-    auntLi.sendsPicture("lamp");
+    @Test
+    void noHintAsksForAPhotoThatHasCome() {
+        auntLi.sendsPicture("lamp");
 
-    assertThat(auntLi.says("3号楼2单元楼道灯坏了")).contains("登记好了").doesNotContain("有照片");
-    assertThat(TestResident.of(program).says("5号楼2单元楼道灯坏了")).contains("有照片");
-}
+        assertThat(auntLi.says("3号楼2单元楼道灯坏了")).contains("登记好了").doesNotContain("有照片");
+        assertThat(TestResident.of(program).says("5号楼2单元楼道灯坏了")).contains("有照片");
+    }
 
-@Test
-void aSecondMatterHasTheSamePlace() {
+    @Test
+    void aSecondMatterHasTheSamePlace() {
         auntLi.reports("3号楼2单元楼道灯坏了");
 
         assertThat(auntLi.says("另外，有人遛狗不牵绳")).contains("登记好了", "3号楼2单元", "改地点");

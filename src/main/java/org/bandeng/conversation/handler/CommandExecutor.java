@@ -86,9 +86,10 @@ public class CommandExecutor {
         String story = plan.storyOf(decision);
         MessageContext context = given.withUnderstood(given.understood().withStory(story));
         return execute(decision, plan.situation(), context)
-                .delayUntil(result -> story.isEmpty() || context.reader().mask(plan.text()).length() <= LONGEST_BARE_COMMAND
-                        ? Mono.empty()
-                        : actions.execute(new DialogAction.KeepWords(story), context));
+                .delayUntil(result ->
+                        story.isEmpty() || context.reader().mask(plan.text()).length() <= LONGEST_BARE_COMMAND
+                                ? Mono.empty()
+                                : actions.execute(new DialogAction.KeepWords(story), context));
     }
 
     private Mono<TurnResult> withinLimit(

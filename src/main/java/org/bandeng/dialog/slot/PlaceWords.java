@@ -43,9 +43,11 @@ public final class PlaceWords {
     /** Returns the first spot that a worker can find without a building: 小区大门外. Empty if the report begins inside one. */
     public static String spotIn(String report) {
         List<String> clauses = Clauses.of(report);
-// 老伴在公园遛弯，家里暖气不热 names the spot only in passing.
-boolean indoorsToo = fitAnyBuilding(report);
-return clauses.stream().takeWhile(clause -> !fitAnyBuilding(clause)).filter(clause -> !indoorsToo || AnswerPatterns.describesProblem(clause))
+        // 老伴在公园遛弯，家里暖气不热 names the spot only in passing.
+        boolean indoorsToo = fitAnyBuilding(report);
+        return clauses.stream()
+                .takeWhile(clause -> !fitAnyBuilding(clause))
+                .filter(clause -> !indoorsToo || AnswerPatterns.describesProblem(clause))
                 .flatMap(clause -> SPOT.matcher(clause).results())
                 .map(spot -> spot.group(1))
                 .findFirst()

@@ -198,7 +198,10 @@ public record Clause(
 
     /** Returns whether it has a word such as 另外. Inside a long sentence, 还有 only goes on with the same matter. */
     public boolean announcesMatter() {
-        return isChat() ? has(Cue.CONNECTIVE) : Stream.concat(sentences().stream(), parts().stream().filter(part -> !part.beginsWith(Cue.ALSO))).anyMatch(each -> each.beginsWith(Cue.CONNECTIVE));
+        return isChat()
+                ? has(Cue.CONNECTIVE)
+                : Stream.concat(sentences().stream(), parts().stream().filter(part -> !part.beginsWith(Cue.ALSO)))
+                        .anyMatch(each -> each.beginsWith(Cue.CONNECTIVE));
     }
 
     /** Returns whether a word such as 另外, or the next item of a list, begins at a position. */

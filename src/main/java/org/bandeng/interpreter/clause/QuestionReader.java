@@ -74,16 +74,18 @@ public record QuestionReader(Situation situation, Clause said) {
 
     /**
      * Returns the questions of a story that want an answer. A long text has them only at its end, and only plain ones. Staff read the
- * others in the ticket's text.
- */
+     * others in the ticket's text.
+     */
     public List<AskedQuestion> inStory() {
         List<AskedQuestion> all = read();
-        if (said.isChat()) { return all; }
-int end = besides(all, said).stream()
-                        .filter(clause -> !clause.has(Cue.THANKS))
-                        .mapToInt(clause -> said.text().lastIndexOf(clause.text()))
-                        .max()
-                        .orElse(-1);
+        if (said.isChat()) {
+            return all;
+        }
+        int end = besides(all, said).stream()
+                .filter(clause -> !clause.has(Cue.THANKS))
+                .mapToInt(clause -> said.text().lastIndexOf(clause.text()))
+                .max()
+                .orElse(-1);
         return all.stream()
                 .filter(question -> said.text().lastIndexOf(question.words()) > end && isPlain(question))
                 .toList();
@@ -92,8 +94,7 @@ int end = besides(all, said).stream()
     private boolean isPlain(AskedQuestion question) {
         Clause words = said.read(question.words());
         boolean vague = question.topic() == Topic.OTHER || (question.topic() == Topic.GENERAL && !isKnown(words));
-        return question.topic().isAboutOffice()
-                || (!vague && total(learnedTopics(words)) >= Thresholds.IN_STORY);
+        return question.topic().isAboutOffice() || (!vague && total(learnedTopics(words)) >= Thresholds.IN_STORY);
     }
 
     /** Returns the clauses that are none of the questions. */

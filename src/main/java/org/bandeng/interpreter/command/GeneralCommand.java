@@ -112,7 +112,7 @@ public sealed interface GeneralCommand extends Command {
     record PassOn(String notice) implements GeneralCommand {
 
         /** For words that their subject has got already. */
-public static final PassOn BESIDE_NOTE = new PassOn("passed-on-too");
+        public static final PassOn BESIDE_NOTE = new PassOn("passed-on-too");
     }
 
     /** Holds nothing that the bot can read, such as a link or a placeholder of WeChat. */

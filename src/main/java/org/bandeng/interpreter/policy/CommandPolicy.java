@@ -12,8 +12,6 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
-import org.bandeng.interpreter.command.CorrectionCommand;
-import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.reading.Interpretation;
 
@@ -112,9 +110,12 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
     public static boolean onlyAdds(Decision decision) {
         return decision instanceof Decision.Execute
                 && decision.any(SubjectRule::adds)
-                && decision.all(command -> SubjectRule.adds(command) || command.equals(GeneralCommand.PassOn.BESIDE_NOTE));
+                && decision.all(
+                        command -> SubjectRule.adds(command) || command.equals(GeneralCommand.PassOn.BESIDE_NOTE));
     }
 
     /** Returns whether a decision leaves the words with their subject, also if it urges, raises or answers something for them. */
-    public static boolean keepsWords(Decision decision) { return SubjectRule.keepsWords(decision); }
+    public static boolean keepsWords(Decision decision) {
+        return SubjectRule.keepsWords(decision);
+    }
 }

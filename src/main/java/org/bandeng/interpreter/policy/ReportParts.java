@@ -70,7 +70,9 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
             Input.Words whole = atNamedPlace(first.withText(said.text()), said.words());
             matters.set(
                     0,
-                    said.sentences().size() > 1 || (given.size() > 1 && !isSurelySeveral()) ? whole.forScript(turn.reports().category(said.text())) : whole);
+                    said.sentences().size() > 1 || (given.size() > 1 && !isSurelySeveral())
+                            ? whole.forScript(turn.reports().category(said.text()))
+                            : whole);
         } else if (!framing.isEmpty()) {
             matters.set(0, first.withText(inOrder(Stream.concat(Stream.of(first), framing.stream()))));
         }
@@ -110,11 +112,17 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
     }
 
     /** One ticket loses no words, while a needless second one sends somebody out for nothing. */
-private boolean isSurelySeveral() {
-return turn.readings().where(reading -> reading.labels().stream().filter(Label::isReport).count() > 1).total() >= Thresholds.TO_ACT;
-}
+    private boolean isSurelySeveral() {
+        return turn.readings()
+                        .where(reading -> reading.labels().stream()
+                                        .filter(Label::isReport)
+                                        .count()
+                                > 1)
+                        .total()
+                >= Thresholds.TO_ACT;
+    }
 
-private Input.Words with(Input.Words matter, Input.Words part) {
+    private Input.Words with(Input.Words matter, Input.Words part) {
         return atNamedPlace(matter.withText(inOrder(Stream.of(matter, part))), part);
     }
 

@@ -52,7 +52,7 @@ public enum Rule implements Coded {
     FEATURE_SUBJECT(Scope.ALL, FeatureSubject::apply),
     UNKNOWN_WORDS(Scope.ALL, UnknownWords::new, UnknownWords::apply),
     UNSURE_WORDS(Scope.GUESSED_MATTER, UnsureWords::new, UnsureWords::apply),
-ALARM_GUARD(Scope.ALL, AlarmGuard::apply);
+    ALARM_GUARD(Scope.ALL, AlarmGuard::apply);
 
     /** What a rule applies to. Only a rule for everything touches a decision that raises an alarm. */
     private enum Scope {

@@ -19,9 +19,15 @@ import org.bandeng.interpreter.command.GeneralCommand;
 record StoryRule(Turn turn, Clause said, Decision decision) {
 
     /** By themselves, these are the sender's own business, which the repairer need not read. */
-private static final Class<?>[] PERSONAL = {GeneralCommand.Ask.class, GeneralCommand.RequestPerson.class, GeneralCommand.SetHome.class, GeneralCommand.SetContact.class, GeneralCommand.Inform.class};
+    private static final Class<?>[] PERSONAL = {
+        GeneralCommand.Ask.class,
+        GeneralCommand.RequestPerson.class,
+        GeneralCommand.SetHome.class,
+        GeneralCommand.SetContact.class,
+        GeneralCommand.Inform.class
+    };
 
-StoryRule(Turn turn) {
+    StoryRule(Turn turn) {
         this(turn, turn.said(), turn.decision());
     }
 

@@ -1,6 +1,5 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.command.CorrectionCommand;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.NewMatter;
 import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -237,7 +237,7 @@ record SubjectRule(
                                 FollowUpCommand.AskAbout.class));
     }
 
-static boolean adds(Command command) {
+    static boolean adds(Command command) {
         return (command instanceof FollowUpCommand about
                         && (about instanceof FollowUpCommand.Comment
                                 || !about.reply().equals("words"))

@@ -1,12 +1,10 @@
 package org.bandeng.interpreter.policy;
 
-import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.Command;
-import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -16,12 +14,8 @@ import org.bandeng.interpreter.command.Verb;
 /** Brings words that fit nothing to a person. They may be a cry for help that no model has recognized. */
 record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision) {
 
-    
-
     /** Fewer letters are a slip, or the first piece of a sentence. */
     private static final int FEWEST_LETTERS = 3;
-
-    
 
     UnknownWords(Turn turn) {
         this(turn, turn.said(), turn.readings(), turn.decision());
@@ -59,9 +53,9 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
                     .map(command -> fitsNothing(command) && !turn.isAsked() ? passOn() : command);
         }
         if (turn.isAside() && turn.message().mayTellOfHarm() && decision.any(SubjectRule::adds)) {
-    return with(passOn(), decision.commands().stream());
-}
-Command only = decision.only();
+            return with(passOn(), decision.commands().stream());
+        }
+        Command only = decision.only();
         if (only == null || turn.isAsked() || !fitsNothing(only) || isOpening()) {
             return decision;
         }

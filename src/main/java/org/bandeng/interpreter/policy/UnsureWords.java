@@ -2,18 +2,28 @@ package org.bandeng.interpreter.policy;
 
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.CorrectionCommand;
-import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.command.FollowUpCommand;
-import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Verb;
+
 /** Shows staff the words that the bot has only noted, although they may ask for more. They wait until staff reply or end the ticket. */
 record UnsureWords(Turn turn, Decision decision) {
 
     /** A note does all that these ask for. */
-    private static final Set<Verb> TELLING = Set.of(Verb.START, Verb.COMMENT, Verb.ADD_DETAIL, Verb.ANSWER, Verb.CORRECT, Verb.SKIP, Verb.REPEAT_QUESTION, Verb.UNCLEAR, Verb.SET_CONTACT);
+    private static final Set<Verb> TELLING = Set.of(
+            Verb.START,
+            Verb.COMMENT,
+            Verb.ADD_DETAIL,
+            Verb.ANSWER,
+            Verb.CORRECT,
+            Verb.SKIP,
+            Verb.REPEAT_QUESTION,
+            Verb.UNCLEAR,
+            Verb.SET_CONTACT);
 
     UnsureWords(Turn turn) {
         this(turn, turn.decision());
@@ -21,23 +31,34 @@ record UnsureWords(Turn turn, Decision decision) {
 
     Decision apply() {
         return !turn.withStaff() && isOnlyNoted() && (mayBeCommand() || mayBeFurtherMatter())
-            ? decision.withCommands(Stream.concat(decision.commands().stream(), Stream.of(GeneralCommand.PassOn.BESIDE_NOTE)).toList())
-            : decision;
+                ? decision.withCommands(
+                        Stream.concat(decision.commands().stream(), Stream.of(GeneralCommand.PassOn.BESIDE_NOTE))
+                                .toList())
+                : decision;
     }
 
     private boolean isOnlyNoted() {
-        return decision instanceof Decision.Execute && decision.named().noneMatch(KnownTicket::isAssigned)
-            && decision.all(command -> command.is(FollowUpCommand.Comment.class, DialogCommand.AddDetail.class, CorrectionCommand.ReplaceCategory.class));
+        return decision instanceof Decision.Execute
+                && decision.named().noneMatch(KnownTicket::isAssigned)
+                && decision.all(command -> command.is(
+                        FollowUpCommand.Comment.class,
+                        DialogCommand.AddDetail.class,
+                        CorrectionCommand.ReplaceCategory.class));
     }
 
     private boolean mayBeCommand() {
-        return turn.readings().best().stream().flatMap(best -> best.labels().stream())
-            .anyMatch(label -> label.isAside() || label.kind().equals("chat") || !TELLING.contains(label.verb()));
+        return turn.readings().best().stream()
+                .flatMap(best -> best.labels().stream())
+                .anyMatch(label -> label.isAside() || label.kind().equals("chat") || !TELLING.contains(label.verb()));
     }
 
     /** The sender hears of 另一件事 only once, so a further matter must not depend on their saying it. */
     private boolean mayBeFurtherMatter() {
         Situation.Latest latest = turn.situation().latest();
-        return latest != null && !latest.story().isEmpty() && !latest.otherMatter().isEmpty() && turn.isInStory() && new SubjectRule(turn).suggestsOther();
+        return latest != null
+                && !latest.story().isEmpty()
+                && !latest.otherMatter().isEmpty()
+                && turn.isInStory()
+                && new SubjectRule(turn).suggestsOther();
     }
 }

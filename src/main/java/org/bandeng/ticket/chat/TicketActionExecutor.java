@@ -111,9 +111,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                         DialogAction.Recategorize.class,
                         (action, context) -> attempt(
                                 action.ticket(), "changed", context, ticket -> recategorize(ticket, action, context))),
-                values(
-                        DialogAction.ReplaceCategory.class,
-                        this::replaceCategory),
+                values(DialogAction.ReplaceCategory.class, this::replaceCategory),
                 silent(DialogAction.KeepWords.class, this::keepWords),
                 values(DialogAction.NoteParking.class, this::noteParking),
                 values(DialogAction.RetractRating.class, this::retractRating),
@@ -498,10 +496,18 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     private Mono<Map<String, String>> replaceCategory(DialogAction.ReplaceCategory action, MessageContext context) {
-return attempt(action.ticket(), "changed", context, ticket -> ticketCorrections.replaceCategory(ticket.number(), action.category(), action.title(), Confidentiality.of(context.release().scripts())));
-}
+        return attempt(
+                action.ticket(),
+                "changed",
+                context,
+                ticket -> ticketCorrections.replaceCategory(
+                        ticket.number(),
+                        action.category(),
+                        action.title(),
+                        Confidentiality.of(context.release().scripts())));
+    }
 
-private Mono<Ticket> keepWords(DialogAction.KeepWords keep, MessageContext context) {
+    private Mono<Ticket> keepWords(DialogAction.KeepWords keep, MessageContext context) {
         String message = context.understood().text();
         return findReportedOrFollowed(keep.ticket(), context)
                 .filter(ticket -> !ticket.summary().contains(message))

@@ -6,7 +6,7 @@ no-retaliation: 您消消气，先别这么做，起了冲突反倒要您担责�
 noted-again: 这句也记上了。
 other-matter-offer: 如果是别的问题，就说“{text}”。
 # 居民后来的话说清了是哪类事。
-category-replaced: 改按“{title}”办。
+category-replaced: 改按“{title}”办，最晚{due}接单。
 # 以 -words 结尾的不是说给居民的话。居民的话里带着其中一个就算，用 / 隔开。
 # 整句只有这几个字，就把刚才记下的话单独登记。第一个写在 other-matter-offer 里。
 other-matter-words: 另一件事/是另一件事/这是另一件事/另外一件事/是别的事/我说的是另一件事/单独登记

@@ -284,7 +284,7 @@ stories:
         opens: { category: lighting, place: 幸福里3号楼2单元 }
         bot:
           - 今天没人能接单了，着急请直接联系物业。
-          - /。物业最晚/
+          - /登记好了/
 
   - case: 车库的灯，登记完再要旁边的车位号
     turns:

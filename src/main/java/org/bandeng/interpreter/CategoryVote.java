@@ -20,7 +20,7 @@ record CategoryVote(Scripts scripts, Understanding understanding) {
     private static final double IN_PASSING_WEIGHT = 0.3;
 
     /** Each sentence costs a run of the model. */
-    private static final int MAX_SENTENCES = 8;
+    private static final int MAX_SENTENCES = 30;
 
     /**
      * Returns empty if no category of reports gets the least vote.

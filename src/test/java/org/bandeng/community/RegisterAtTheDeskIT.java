@@ -85,7 +85,7 @@ class RegisterAtTheDeskIT extends EmptyOffice {
         push(owner, "尾号 321");
         asksToMove(ticket, "called=true");
 
-        assertThat(List.of("马上来", "不是我的车", "来不了", "不好意思，10分钟后到", "我在外地 让我儿子去挪", "在医院呢，半小时后回", "挪好了", "已经挪走了"))
+        assertThat(List.of("马上来", "不是我的车", "来不了", "不好意思，10分钟后到", "我在外地 让我儿子去挪", "挪好了", "已经挪走了"))
                 .allSatisfy(answer -> {
                     assertThat(owner.says(answer)).contains("谢谢您回话").doesNotContain("？");
                     assertThat(page(ticket).select("#car-owners").text()).contains("尾号 321 的车主回话：" + answer);
@@ -98,6 +98,13 @@ class RegisterAtTheDeskIT extends EmptyOffice {
         assertThat(program.rows("select content from message where content like '%车主回话%'"))
                 .isEmpty();
         assertThat(owner.says("车开走了，映月苑1栋1单元楼道灯坏了")).contains("谢谢您回话", "编号");
+    }
+
+    @Test
+    void anOwnersReturnIsNoQuestionAboutAnOutage() throws Exception {
+        assertThat(askedOwner("听涛苑", "宁A70399").says("在医院呢，半小时后回")).contains("谢谢您回话");
+        assertThat(program.rows("select 1 from ticket_event where note like '%车主回话：在医院呢，半小时后回%'"))
+                .hasSize(1);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.List;
 import org.bandeng.TownStories;
+import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.support.ResidentTickets;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
@@ -73,10 +74,18 @@ class StoryIT extends TownStories {
         auntLi.says("是声控的");
         assertThat(page("/inbox").text()).doesNotContain("等待人工");
 
-        assertThat(auntLi.says("电影票买好了，吃完火锅一起去看")).contains("转给工作人员");
+        assertThat(auntLi.says("哈哈，那部电影太好看了")).contains("转给工作人员");
 
-        assertThat(page("/inbox").text()).contains("等待人工", "电影票买好了");
+        assertThat(page("/inbox").text()).contains("等待人工", "那部电影");
         assertThat(auntLi.says("查进度")).contains("编号 " + lamp);
+    }
+
+    @Test
+    void unsureWordsWaitUntilTheTicketIsResolved() throws Exception {
+        TicketNumber lamp = auntLi.reports("3号楼2单元楼道灯坏了");
+        aMomentPasses();
+        assertThat(auntLi.says("哈哈，那部电影太好看了")).contains("转给工作人员");
+
         wangFang.does(TicketAction.ACCEPT, lamp, "");
         wangFang.does(TicketAction.RESOLVE, lamp, "换了灯泡");
         assertThat(page("/inbox").text()).doesNotContain("等待人工");
@@ -144,6 +153,22 @@ class StoryIT extends TownStories {
     }
 
     @Test
+    void aBareOtherMatterKeepsThePlace() {
+        auntLi.reports("5号楼1单元楼道灯坏了");
+        auntLi.says("另一件事");
+
+        assertThat(auntLi.says("单元门禁坏了")).contains("安防与消防", "5号楼1单元", "改地点");
+    }
+
+    @Test
+    void aFaultAtTheEndOfALetterIsRegistered() {
+        String letter = "你们到底是怎么办事的，说了多少回了，每次都是推来推去，真是太让人失望了。".repeat(9) + "11号楼4单元门口下水道堵了往外冒脏水。";
+
+        assertThat(auntLi.says(letter)).contains("登记好了", "11号楼4单元");
+        assertThat(tickets(auntLi).each("summary")).containsExactly(letter);
+    }
+
+    @Test
     void theOtherMatterIsOfferedOnce() {
         auntLi.reports("3号楼2单元楼道灯坏了");
 
@@ -165,13 +190,14 @@ class StoryIT extends TownStories {
     }
 
     @Test
-    void nobodyIsPromisedOnTheEveOfAHoliday() {
+    void nobodyIsPromisedBeforeADayOff() {
         program.rows("update post set duty = 'mon-fri 9:00-17:00'");
-        clock.goOn(Duration.between(LocalDateTime.now(clock), LocalDateTime.of(2026, 12, 31, 22, 30)));
+        program.bean(AreaRoleRepository.class).invalidateCache();
+        clock.goOn(Duration.between(LocalDateTime.now(clock), LocalDateTime.of(2026, 11, 28, 22, 30)));
 
         assertThat(auntLi.says("3号楼2单元电梯停了").lines().toList()).satisfies(lines -> {
-            assertThat(lines.get(0)).contains("今天没人能接单", "着急请");
-            assertThat(lines.get(1)).contains("。物业最晚下周一上午接单");
+            assertThat(lines.get(0)).contains("今天没人能接单", "着急请直接联系物业");
+            assertThat(lines.get(1)).contains("最晚后天上午接单");
         });
     }
 

@@ -34,7 +34,7 @@ import reactor.core.publisher.Mono;
 @Component
 public class CommandExecutor {
 
-    /** Thanks, or a question that the bot has answered, are no part of a story unless they say more than this. */
+    /** Thanks, or a question about the receipt that the bot has answered, begin no story unless they say more than this. */
     private static final int LONGEST_BARE_COMMAND = 16;
 
     private final List<CommandHandler<?>> handlers;
@@ -85,11 +85,14 @@ public class CommandExecutor {
     private Mono<TurnResult> inStory(Decision decision, Plan plan, MessageContext given) {
         String story = plan.storyOf(decision);
         MessageContext context = given.withUnderstood(given.understood().withStory(story));
+        boolean goesOn = decision.named()
+                .anyMatch(ticket -> !plan.situation().storyOf(ticket).isEmpty());
         return execute(decision, plan.situation(), context)
-                .delayUntil(result ->
-                        story.isEmpty() || context.reader().mask(plan.text()).length() <= LONGEST_BARE_COMMAND
-                                ? Mono.empty()
-                                : actions.execute(new DialogAction.KeepWords(story), context));
+                .delayUntil(result -> story.isEmpty()
+                                || (!goesOn
+                                        && context.reader().mask(plan.text()).length() <= LONGEST_BARE_COMMAND)
+                        ? Mono.empty()
+                        : actions.execute(new DialogAction.KeepWords(story), context));
     }
 
     private Mono<TurnResult> withinLimit(

@@ -65,7 +65,14 @@ public class CorrectionHandlers implements CommandHandlers {
                         context,
                         context.release()
                                 .notices()
-                                .part(ReplyPart.Kind.RECEIPT, "category-replaced", Map.of("title", command.title()))));
+                                .part(
+                                        ReplyPart.Kind.RECEIPT,
+                                        "category-replaced",
+                                        Map.of(
+                                                "title",
+                                                command.title(),
+                                                "due",
+                                                outcome.values().getOrDefault("ticket.due", "")))));
     }
 
     private Mono<TurnResult> ask(CorrectionCommand.AskRepair command, MessageContext context) {

@@ -41,9 +41,7 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
 
         boolean repeated = subject.added()
                 && !decision.has(FollowUpCommand.Complain.class)
-                && plan.subject() instanceof Subject.OfTicket about
-                && !about.ours()
-                && about.ticket().isOpen()
+                && isOwnOpenTicket()
                 && continued.filter(StoredSubject::added).isPresent();
         TurnResult reply = repeated ? shortened(result) : result;
         Optional<StoredSubject> sameStory = continued.filter(
@@ -56,16 +54,24 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
                         marked
                                 ? plan.text()
                                 : continued.map(StoredSubject::otherMatter).orElse(""))
-                .withStory(Stream.concat(
-                                sameStory.stream().flatMap(last -> last.story().stream()),
-                                Stream.of(plan.text())
-                                        .filter(any -> !ModelGuard.isPrivate(plan.situation())
-                                                && !plan.storyOf(decision).isEmpty()
-                                                && CommandPolicy.keepsWords(decision)))
-                        .limit(MAX_PIECES)
-                        .toList());
+                .withStory(extended(sameStory.map(StoredSubject::story).orElse(List.of()), decision));
         return (offers ? offering(reply, decision) : reply)
                 .withState(result.after().withSubject(next));
+    }
+
+    /** A language model may see the story, so words in confidence stay out of it. */
+    private List<String> extended(List<String> story, Decision decision) {
+        boolean goesOn = story.size() < MAX_PIECES
+                && !ModelGuard.isPrivate(plan.situation())
+                && !plan.storyOf(decision).isEmpty()
+                && CommandPolicy.keepsWords(decision);
+        return goesOn ? Stream.concat(story.stream(), Stream.of(plan.text())).toList() : story;
+    }
+
+    private boolean isOwnOpenTicket() {
+        return plan.subject() instanceof Subject.OfTicket about
+                && !about.ours()
+                && about.ticket().isOpen();
     }
 
     /** A new report needs no memory, because its dialog or its ticket says when it was talked about. */

@@ -109,18 +109,6 @@ public record Clause(
                 "parts", () -> Clauses.itemized(text).stream().map(this::read).toList());
     }
 
-    public List<Clause> sentences() {
-        return once(
-                "sentences",
-                () -> Clauses.sentences(text).stream().map(this::read).toList());
-    }
-
-    /** Returns the first sentence of a long text with several, if that is a report by itself. */
-    public Optional<Clause> opening() {
-        return Optional.of(sentences().get(0))
-                .filter(first -> !isChat() && sentences().size() > 1 && first.mayBeReport());
-    }
-
     public Clause first() {
         return parts().get(0);
     }
@@ -200,8 +188,8 @@ public record Clause(
     public boolean announcesMatter() {
         return isChat()
                 ? has(Cue.CONNECTIVE)
-                : Stream.concat(sentences().stream(), parts().stream().filter(part -> !part.beginsWith(Cue.ALSO)))
-                        .anyMatch(each -> each.beginsWith(Cue.CONNECTIVE));
+                : Clauses.sentences(text).stream().anyMatch(Clauses::beginsWithConnective)
+                        || parts().stream().anyMatch(it -> it.beginsWith(Cue.CONNECTIVE) && !it.beginsWith(Cue.ALSO));
     }
 
     /** Returns whether a word such as 另外, or the next item of a list, begins at a position. */
@@ -352,11 +340,6 @@ public record Clause(
     /** Returns the scripts that it may belong to, the likeliest first. */
     public Stream<Script> possibleCategories() {
         return categories(POSSIBLE_CATEGORY);
-    }
-
-    /** Returns whether nothing in it points to a category. */
-    public boolean isUnlike(String script) {
-        return possibleCategories().noneMatch(possible -> possible.name().equals(script));
     }
 
     public Optional<Script> sureCategory() {

@@ -36,14 +36,25 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
         return words.announcesMatter()
                 || isElsewhere(earlier)
                 || needsOwnTicket(earlier)
-                || (isOwnReport(earlier) && !isBackground());
+                || ((isOwnReport(earlier) || isHeadline(earlier)) && !isBackground());
+    }
+
+    /** One clause that is surely a report, and has nothing of the earlier matter: 停车费太高. */
+    private boolean isHeadline(Earlier earlier) {
+        return probability >= Thresholds.IN_STORY
+                && words.isChat()
+                && words.parts().size() == 1
+                && words.problem().isPresent()
+                && Problems.isUnlike(words, earlier.script)
+                && isOtherThing(earlier)
+                && !explains(earlier);
     }
 
     /** Nothing less cuts a long text into several tickets. */
     public boolean hasCueOrPlace(Earlier earlier) {
         return words.announcesMatter()
                 || isElsewhere(earlier)
-                || (isFurther() && isOtherKind(earlier) && !isBackground());
+                || (isFurther() && words.statesFault() && isOtherKind(earlier) && !isBackground());
     }
 
     private boolean isFurther() {
@@ -51,7 +62,7 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
     }
 
     private boolean isOwnReport(Earlier earlier) {
-        return isFurther()
+        return (isFurther() && (words.isShort() || isOtherKind(earlier)))
                 || (earlier.ours && probability >= Thresholds.LIKELY && isOtherKind(earlier) && isPlain())
                 || (isSureForItsLength(earlier)
                         && isOtherThing(earlier)
@@ -86,7 +97,8 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
                 && !report.place().wide()
                 && report.place().places().stream()
                         .anyMatch(place -> !earlier.place.startsWith(place.name())
-                                && (isSure() || KnownPlace.isIndoors(reader.placeWithId(place.value()))));
+                                && ((isSure() && (words.isChat() || words.statesFault()))
+                                        || KnownPlace.isIndoors(reader.placeWithId(place.value()))));
     }
 
     /** A few words that name a thing and its fault are a report, whatever the model doubts. */
@@ -99,11 +111,16 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
                                 .isPresent());
     }
 
-    /** Longer words of the same kind tell the matter again. */
+    /** Longer words tell the matter again, unless they are of another kind and come to the point at once. */
     private boolean isSureForItsLength(Earlier earlier) {
         return words.isShort()
-                ? isSure()
-                : words.isChat() && probability >= Thresholds.IN_STORY && words.isUnlike(earlier.script);
+                ? isSure() && (isOtherKind(earlier) || words.parts().size() == 1 || probability >= Thresholds.SURE)
+                : words.isChat()
+                        && probability >= Thresholds.IN_STORY
+                        && Problems.isUnlike(words, earlier.script)
+                        && (words.parts().size() == 1
+                                || hasScript(script ->
+                                        script.isConcrete() && words.first().namesThing(script)));
     }
 
     /** 拐角那儿最多，快来扫一下 names no thing and no fault, and does not begin with a problem. */

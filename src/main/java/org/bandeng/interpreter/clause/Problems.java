@@ -24,6 +24,11 @@ public final class Problems {
                 .toList();
     }
 
+    /** Returns whether nothing in the words points to a category. */
+    public static boolean isUnlike(Clause words, String script) {
+        return words.possibleCategories().noneMatch(possible -> possible.name().equals(script));
+    }
+
     public static List<Problem> concreteIn(Clause words) {
         return in(words).stream().filter(Problem::isConcrete).toList();
     }

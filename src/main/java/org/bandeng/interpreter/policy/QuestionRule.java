@@ -13,13 +13,16 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.QuestionReader;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Label;
 
 /** Gets each question an answer or brings it to a person, whatever the reading. */
 record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuestion> questions) {
@@ -253,9 +256,14 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
     /** 补贴咋没到账 is the report itself, which no standard answer settles. */
     private boolean isGrievance(AskedQuestion question) {
         return List.of(Topic.GENERAL, Topic.OTHER).contains(question.topic())
-                && said.isReport()
+                && surelyReports()
                 && !clause(question).has(QuestionForms.PRICE)
                 && clause(question).mayBeReport();
+    }
+
+    /** A doubtful report counts if it says that something has not happened. */
+    private boolean surelyReports() {
+        return (said.mayBeReport() && said.has(Cue.NOT_YET)) || said.probability(Label::isReport) >= Thresholds.SURE;
     }
 
     /** Returns whether the reply to a command that asks nothing answers the topic anyway. */
@@ -311,7 +319,7 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
         return (said.has(QuestionForms.NEWS)
                         || (!report.request().place().named()
                                 && !report.request().today()))
-                && (said.has(QuestionForms.NEWS) || said.has(QuestionForms.PRICE) || !said.isReport())
+                && (said.has(QuestionForms.NEWS) || said.has(QuestionForms.PRICE) || !surelyReports())
                 && !turn.starts(report, Script::hasFewExamples)
                 && !said.read(report.request()).isTaught()
                 && !namesProblem();

@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Thresholds;
-import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -89,7 +89,9 @@ record ReadingRules(Turn turn, Readings readings) {
                             .build(
                                     List.of(new Label(
                                             Verb.START, "", "", turn.said().text())),
-                                    turn.said().sentences().get(0).probability(Label::isReport))
+                                    Math.max(
+                                            Thresholds.MAYBE_REPORT,
+                                            new Sentences(turn.said()).first().probability(Label::isReport)))
                             .stream()
                             .toList()));
         }
@@ -100,9 +102,9 @@ record ReadingRules(Turn turn, Readings readings) {
                         : command));
     }
 
-    /** Words that say what is wrong are never only an enquiry. A long text is a report if its first sentence is one. */
+    /** Words that say what is wrong are never only an enquiry. A long text is a report if its first sentence is one, and a letter always. */
     private boolean statesGrievance() {
-        List<Clause> sentences = turn.said().sentences();
+        Sentences sentences = new Sentences(turn.said());
         return turn.decision()
                         .all(command -> command.is(
                                 GeneralCommand.Ask.class,
@@ -110,9 +112,7 @@ record ReadingRules(Turn turn, Readings readings) {
                                 GeneralCommand.Unclear.class,
                                 GeneralCommand.ListTickets.class))
                 && !turn.isInStory()
-                && !turn.said().isChat()
-                && sentences.size() > 1
-                && sentences.get(0).mayBeReport();
+                && (sentences.opening().isPresent() || sentences.isLetter());
     }
 
     /** Marks a report for today if that is likely enough. A story is judged by its first sentence, as it is when it comes in pieces. */
@@ -124,7 +124,7 @@ record ReadingRules(Turn turn, Readings readings) {
         }
         Predicate<Label> today = label -> label.isReport() && (label.kind().equals("today") || label.isOutage());
         double whole = readings.labelled(today).total();
-        boolean pressing = turn.said()
+        boolean pressing = new Sentences(turn.said())
                 .opening()
                 .map(first -> whole >= Thresholds.IN_STORY
                         || first.probability(today) >= Thresholds.MAYBE_TODAY * first.probability(Label::isReport))

@@ -12,6 +12,7 @@ import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Clause.Problem;
 import org.bandeng.interpreter.clause.NewMatter;
 import org.bandeng.interpreter.clause.Problems;
+import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -70,7 +71,7 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
             Input.Words whole = atNamedPlace(first.withText(said.text()), said.words());
             matters.set(
                     0,
-                    said.sentences().size() > 1 || (given.size() > 1 && !isSurelySeveral())
+                    new Sentences(said).areSeveral() || (given.size() > 1 && !isSurelySeveral())
                             ? whole.forScript(turn.reports().category(said.text()))
                             : whole);
         } else if (!framing.isEmpty()) {
@@ -157,7 +158,7 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
     private Input.Words categorized(Input.Words request) {
         if (!turn.situation().isScript(request.script(), script -> script.head().inPassing())
                 || said.read(request).parts().size() < 2
-                || said.read(request).opening().isPresent()) {
+                || new Sentences(said.read(request)).opening().isPresent()) {
             return request;
         }
         List<Problem> named = Problems.in(said.read(request));

@@ -93,8 +93,7 @@ record ReportPlaceRule(Turn turn, Situation situation, Clause said, MessageReade
                     : guessed(request);
         }
         Input.Words located = EarlierPlace.inTalk(situation, reader)
-                .map(earlier ->
-                        earlier.next(words, request, turn.subject() instanceof Subject.OfTicket about && !about.ours()))
+                .map(earlier -> earlier.next(words, request, followsAtOnce()))
                 .orElse(request);
         // A street lamp is not in the resident's flat.
         return !located.place().named()
@@ -103,6 +102,12 @@ record ReportPlaceRule(Turn turn, Situation situation, Clause said, MessageReade
                         && situation.isScript(request.script(), Script::takesHome)
                 ? unlocated(request)
                 : located;
+    }
+
+    /** A bare 另一件事 may stand between the two reports. */
+    private boolean followsAtOnce() {
+        return (turn.subject() instanceof Subject.OfTicket about && !about.ours())
+                || said.read(situation.vagueOpening()).isListed(Repair.OTHER_MATTER);
     }
 
     /** Only the ticket knows whether its room is a neighbour's. */

@@ -94,6 +94,7 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
                 && !said.read(ticket.words()).isTaught();
         boolean grievance = ticket.isEnquiry(turn.situation().scripts())
                 && !said.isQuestion()
+                && !said.isShort()
                 && said.isSureReport()
                 && said.problem()
                         .filter(problem -> problem.isConcrete() && !problem.isOf(ticket))

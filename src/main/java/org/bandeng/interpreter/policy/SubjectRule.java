@@ -16,6 +16,7 @@ import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.NewMatter;
+import org.bandeng.interpreter.clause.Problems;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -52,7 +53,7 @@ record SubjectRule(
         boolean vague = subject instanceof Subject.OfReport report
                 && (report.asked().vague()
                         || situation.askingScript().filter(Script::isFallback).isPresent());
-        if (subject == null || subject instanceof Subject.OfFeature || vague || (turn.isChosen() && !turn.isAside())) {
+        if (subject == null || subject instanceof Subject.OfFeature || vague || isChosenCommand()) {
             return guessed;
         }
         // Before any answer, a bare 打错了 can only mean the report itself.
@@ -67,6 +68,11 @@ record SubjectRule(
         return kept.commands().size() > 1 && !asks(guessed) && !kept.equals(guessed) && kept.all(SubjectRule::adds)
                 ? guessed.withCommands(List.of(asks(kept) ? question(said.words()) : note(said.words())))
                 : kept;
+    }
+
+    /** A language model has seen the story, so only its aside is left to this rule. */
+    private boolean isChosenCommand() {
+        return turn.isChosen() && !turn.isAside();
     }
 
     private Stream<Command> kept(Command command) {
@@ -196,8 +202,16 @@ record SubjectRule(
         double probability = turn.readings()
                 .labelled(label -> label.isReport() || label.verb() == Verb.ASK)
                 .total();
-        return probability >= (said.isChat() ? Thresholds.MAYBE_REPORT : Thresholds.LIKELY)
-                && said.isUnlike(about.ticket().script());
+        String script = about.ticket().script();
+        // A story goes on in sentences of several clauses, so those need more evidence.
+        return (said.parts().size() == 1 && said.isChat())
+                ? probability >= MAYBE_OTHER
+                        && said.category()
+                                .filter(own -> own.name().equals(script))
+                                .isEmpty()
+                : probability >= Thresholds.MAYBE_REPORT
+                        && Problems.isUnlike(said, script)
+                        && said.problem().filter(Clause.Problem::isConcrete).isPresent();
     }
 
     /** Such words say more than a remark does, and would be a report, a complaint or a question by themselves. */
@@ -229,8 +243,8 @@ record SubjectRule(
     static boolean keepsWords(Decision decision) {
         return decision instanceof Decision.Execute
                 && decision.all(command -> adds(command)
-                        || command.equals(GeneralCommand.PassOn.BESIDE_NOTE)
                         || command.is(
+                                GeneralCommand.PassOn.class,
                                 CorrectionCommand.ReplaceCategory.class,
                                 FollowUpCommand.Urge.class,
                                 FollowUpCommand.RaisePriority.class,

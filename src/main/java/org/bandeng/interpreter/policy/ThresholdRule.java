@@ -58,6 +58,9 @@ record ThresholdRule(Turn turn, Readings readings) {
                     GeneralCommand.Ask.class),
             List.of(EmergencyCommand.AllClear.class, EmergencyCommand.NoDanger.class));
 
+    /** 电梯那个取消 names its ticket, is too short to tell a story, and only leads to a question. */
+    private static final int LONGEST_BARE_END = 6;
+
     static final int LOWEST_GOOD_SCORE = 3;
 
     ThresholdRule(Turn turn) {
@@ -145,15 +148,24 @@ record ThresholdRule(Turn turn, Readings readings) {
                 .filter(group -> group.contains(command.getClass()))
                 .findFirst()
                 .orElse(List.of(command.getClass()));
-        // Like small talk, an address that names no known place would end a report that it hides.
-        double needed = command instanceof GeneralCommand.SetHome home
-                        && home.words().place().places().isEmpty()
-                ? Thresholds.SMALL_TALK
-                : turn.threshold();
+
         return enquiry
                 || command.is(TAKING_DOWN)
                 || turn.isChosen()
-                || readings.probabilityOf(each -> alike.contains(each.getClass())) >= needed;
+                || readings.probabilityOf(each -> alike.contains(each.getClass())) >= needed(command);
+    }
+
+    private double needed(Command command) {
+        // Like small talk, an address that names no known place would end a report that it hides.
+        if (command instanceof GeneralCommand.SetHome home
+                && home.words().place().places().isEmpty()) {
+            return Thresholds.SMALL_TALK;
+        }
+        return command.is(FollowUpCommand.Withdraw.class, FollowUpCommand.Fixed.class)
+                        && turn.said().length() <= LONGEST_BARE_END
+                        && turn.namesThingOf(turn.said(), ((FollowUpCommand) command).ticket())
+                ? Thresholds.TO_ACT
+                : turn.threshold();
     }
 
     /** A doubtful step changes no time, and its words still reach the other side. Only a sure one may undo an agreed time. */

@@ -7,7 +7,9 @@ import org.bandeng.dialog.Input;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
@@ -22,7 +24,7 @@ import org.bandeng.nlu.TodayList.Match;
 record TodayRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
     /** Each sentence costs a search of the list. */
-    private static final int MAX_SENTENCES = 12;
+    private static final int MAX_SENTENCES = 30;
 
     TodayRule(Turn turn) {
         this(turn, turn.situation(), turn.said(), turn.decision());
@@ -107,8 +109,9 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
 
     /** A story is read sentence by sentence, as it is when it comes in pieces. */
     private Optional<Match> listed(Clause report) {
-        return report.opening()
-                .map(first -> report.sentences().stream()
+        Sentences sentences = new Sentences(report);
+        return (sentences.isLetter() ? Optional.of(sentences.first()) : sentences.opening())
+                .map(first -> sentences.all().stream()
                         .limit(MAX_SENTENCES)
                         .flatMap(each -> news(each.equals(first) ? "" : first.text(), each).stream())
                         .findFirst())
@@ -142,7 +145,13 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
     /** A bare 没有 answers our question. Read after the report of a tap, it would say that there is no water. */
     private Optional<Match> newsOf(KnownTicket ticket) {
         Clause words = wordsAbout(ticket);
-        return words.isRefusal() ? Optional.empty() : news(ticket.words(), words);
+        // 别生气了 only sounds like gas that is off.
+        return words.isRefusal()
+                ? Optional.empty()
+                : news(ticket.words(), words)
+                        .filter(any -> words.statesFault()
+                                || words.probability(label -> label.isSmallTalk() || label.isAside())
+                                        < Thresholds.SMALL_TALK);
     }
 
     /** Of a message with several matters, only the part about the ticket counts. What a new report says has its ticket already. */

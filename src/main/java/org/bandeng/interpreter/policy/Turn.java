@@ -160,9 +160,11 @@ record Turn(
 
     /** The model takes much that it does not know for chat, so beside a child, an elder or a hazard only thanks can be sure. */
     boolean isSurelySmallTalk() {
-        return readings.shareOf(label -> label.isSmallTalk()
-                        && (label.kind().equals("thanks") || !message().mayTellOfHarm()))
-                >= Thresholds.SMALL_TALK;
+        double thanks =
+                readings.shareOf(label -> label.isSmallTalk() && label.kind().equals("thanks"));
+        double chat = message().mayTellOfHarm() ? 0 : readings.shareOf(Label::isSmallTalk) - thanks;
+        // The chance of thanks must not make up for doubtful chat.
+        return (thanks > chat ? thanks + chat : chat) >= Thresholds.SMALL_TALK;
     }
 
     /** Returns whether the words name a thing of the ticket's category. */

@@ -167,7 +167,7 @@ public record ExactCommands(Situation situation, Message message) {
         return Optional.of(Optional.ofNullable(situation.latest())
                 .filter(last -> !last.otherMatter().isEmpty() && last.age().compareTo(Subject.OURS) <= 0)
                 .map(last -> new ReportBuilder(situation, message).apart(last.otherMatter()))
-                .orElseGet(() -> new GeneralCommand.Unclear(Input.Words.of(""))));
+                .orElseGet(() -> new GeneralCommand.Unclear(message.words())));
     }
 
     /** In a dialog, only a phrase of a script that may interrupt counts. Any other may be the answer. */

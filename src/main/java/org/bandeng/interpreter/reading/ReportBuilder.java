@@ -25,6 +25,7 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Repair;
 import org.bandeng.nlu.question.Faq;
 
 /**
@@ -284,7 +285,8 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
     }
 
     private Input.Words joined(Input.Words words) {
-        if (situation.vagueOpening().isEmpty()) {
+        if (situation.vagueOpening().isEmpty()
+                || situation.texts().isListed(Repair.OTHER_MATTER, situation.vagueOpening())) {
             return words;
         }
         Input.Words all = message.words(situation.vagueOpening() + " " + words.text());

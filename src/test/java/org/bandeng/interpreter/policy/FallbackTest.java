@@ -18,7 +18,7 @@ class FallbackTest {
             1m | 就看你们的了 | Urge          | 0.85 | Comment PassOn
             2h | 就看你们的了 | Urge          | 0.75 | Urge
             2h | 就看你们的了 | Urge          | 0.65 | Comment PassOn
-            1m | 就看你们的了 | Fixed         | 0.85 | Comment PassOn
+            1m | 剩下就看你们的了 | Fixed         | 0.85 | Comment PassOn
             1m | 就看你们的了 | RaisePriority | 0.85 | Comment PassOn
             1m | 就看你们的了 | RequestPerson | 0.85 | Comment PassOn
             1m | 就看你们的了 | Comment       | 0.3  | Comment

@@ -46,7 +46,7 @@ class TicketTest {
     void theSummaryTakesOnlyAdditionsThatFit() {
         assertThat(ticket.appendToSummary(" 半夜也吵 ")
                         .appendToSummary(" ")
-                        .appendToSummary("吵".repeat(400))
+                        .appendToSummary("吵".repeat(Ticket.MAX_SUMMARY_LENGTH))
                         .summary())
                 .isEqualTo("楼上太吵；半夜也吵");
     }

@@ -427,39 +427,6 @@ stories:
           - /改成当天要办的事了/
           - 着急的话，请直接打电话 0551-65550102。
 
-  - case: 等不了，今天又没人接单，先给电话
-    on: "follow-up"
-    given:
-      ticket.number: "1013"
-      ticket.title: 停车问题
-      ticket.office: 幸福里物业
-      ticket.status: dispatched
-      ticket.due: 下周一上午
-      ticket.unattended: "true"
-      office.night_phone: "0551-65550102"
-      reply: today
-    turns:
-      - resident: 今天就要
-        bot:
-          - 着急请打 0551-65550102，今天没人能接单了。
-          - 编号 1013（停车问题）已经加急，最晚下周一上午接单。
-
-  - case: 等不了，今天没人接单，也没有电话
-    on: "follow-up"
-    given:
-      ticket.number: "1013"
-      ticket.title: 停车问题
-      ticket.office: 幸福里物业
-      ticket.status: dispatched
-      ticket.due: 下周一上午
-      ticket.unattended: "true"
-      reply: today
-    turns:
-      - resident: 今天就要
-        bot:
-          - 今天没人能接单了，着急请直接联系幸福里物业。
-          - 编号 1013（停车问题）已经加急，最晚下周一上午接单。
-
   - case: 刚登记就催
     on: "follow-up"
     given:

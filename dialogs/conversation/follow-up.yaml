@@ -43,15 +43,6 @@ steps:
           - say: 现在的情况：{ticket.line}
             as: hint
       - end:
-  - when: reply == "today" && ticket.unattended
-    then:
-      - when: office.night_phone != ""
-        then:
-          - say: 着急请打 {office.night_phone}，今天没人能接单了。
-        otherwise:
-          - say: 今天没人能接单了，着急请直接联系{ticket.office}。
-      - say: 编号 {ticket.number}（{ticket.title}）已经加急，最晚{ticket.due}接单。
-      - end:
   - when: reply == "today"
     then:
       - say: 明白，这个不能等。编号 {ticket.number}（{ticket.title}）改成当天要办的事了，{ticket.office}最晚{ticket.due}要有下一步。

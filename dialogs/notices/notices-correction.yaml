@@ -8,6 +8,9 @@ repair-words: 要改/改吧
 repair-place-ask: 编号 {ticket.number}（{ticket.title}）的地点改成哪里？比如“5号楼1单元”“东门”。
 repair-place-missing: 师傅该去哪里？请说楼号和单元号，比如“5号楼1单元501”。
 repair-category-ask: 编号 {ticket.number} 现在按“{ticket.title}”办。实际是什么事？说一句就行，比如“门禁坏了”。
+# 改成了当天办，可今天没人能接单。没填值班电话时用第二句。
+today-unattended: 着急请打 {phone}，今天没人能接单了。编号 {ticket.number} 已经加急，最晚{due}接单。
+today-unattended-no-phone: 今天没人能接单了，着急请直接联系{ticket.office}。编号 {ticket.number} 已经加急，最晚{due}接单。
 repair-which: |-
   您说的是哪一件？回复前面的数字就行。
   {list}

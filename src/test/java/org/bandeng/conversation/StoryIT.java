@@ -199,6 +199,8 @@ class StoryIT extends TownStories {
             assertThat(lines.get(0)).contains("今天没人能接单", "着急请直接联系物业");
             assertThat(lines.get(1)).contains("最晚后天上午接单");
         });
+        auntLi.reports("6号楼1单元楼道灯坏了");
+        assertThat(auntLi.says("今天就要")).startsWith("今天没人能接单了，着急请直接联系物业").contains("已经加急");
     }
 
     private static ResidentTickets tickets(TestResident resident) {

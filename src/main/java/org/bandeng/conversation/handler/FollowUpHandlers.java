@@ -130,8 +130,21 @@ public class FollowUpHandlers implements CommandHandlers {
     /** A ticket that is for today already can only be urged. */
     private Mono<TurnResult> raisePriority(FollowUpCommand.RaisePriority command, MessageContext context) {
         return actions.execute(new DialogAction.Prioritize(number(command), text(command)), context)
-                .flatMap(outcome ->
-                        run(command, isTrue("changed", outcome) ? command.reply() : "urge", outcome, context));
+                .flatMap(outcome -> isTrue("changed", outcome) && isTrue("ticket.unattended", outcome)
+                        ? sayUnattended(outcome, context)
+                        : run(command, isTrue("changed", outcome) ? command.reply() : "urge", outcome, context));
+    }
+
+    /** The script would promise haste for a job that nobody can take today. */
+    private Mono<TurnResult> sayUnattended(Input.Outcome raised, MessageContext context) {
+        Map<String, String> values = ticketVariables(raised);
+        values.put("ticket.office", values.getOrDefault("ticket.spoken_office", ""));
+        values.put("due", values.getOrDefault("ticket.due", ""));
+        values.put("phone", office.nightPhone());
+        return say(
+                office.nightPhone().isEmpty() ? "today-unattended-no-phone" : "today-unattended",
+                values,
+                context.withoutSideQuestion());
     }
 
     private Mono<TurnResult> recategorize(FollowUpCommand.Recategorize command, MessageContext context) {

@@ -51,7 +51,9 @@ steps:
       - say: 桩上有编号的话发给我，师傅好找。
         as: question
       - end:
-  - when: ticket.plate == "" && problem.matches("油车|汽车|轿车") && problem.matches("占")
+  - when: ticket.plate == ""
     then:
-      - say: 方便的话，把那辆车的车牌发给我，好找车主。
-        as: question
+      - when: problem.matches("油车|汽车|轿车") && problem.matches("占")
+        then:
+          - say: 方便的话，把那辆车的车牌发给我，好找车主。
+            as: question

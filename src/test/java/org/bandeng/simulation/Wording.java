@@ -1,5 +1,6 @@
 package org.bandeng.simulation;
 
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -17,7 +18,7 @@ record Wording(String text, LocalDateTime now) {
     private static final Pattern TIME_LIMIT =
             Pattern.compile("(昨天|今天|明天|后天|([0-9]+)月([0-9]+)日)([0-9]+):([0-9]{2})(接单|接着办|办好)?");
     private static final Pattern SPOKEN_LIMIT =
-            Pattern.compile("(?:最晚|应在|等到)(昨天|今天|明天|后天|(?:[0-9]{4}年)?([0-9]+)月([0-9]+)日)"
+            Pattern.compile("(?:最晚|应在|等到)(昨天|今天|明天|后天|[这下]周.|(?:[0-9]{4}年)?([0-9]+)月([0-9]+)日)"
                     + "(凌晨|上午|中午|下午|晚上)(?:([0-9]+)点(半|[0-9]+分)?)?(接单|接着办|办好)?");
     private static final String TIME = "(?:今天|明天|昨天)?([0-9]+)月([0-9]+)日（周.）(早上|上午|中午|下午|晚上)([0-9]+点)?";
     private static final Pattern ANY_VISIT = Pattern.compile(TIME);
@@ -79,8 +80,13 @@ record Wording(String text, LocalDateTime now) {
     }
 
     private LocalDate day(MatchResult found) {
+        String word = found.group(1);
+        if (word.contains("周")) {
+            DayOfWeek weekday = DayOfWeek.of("一二三四五六日".indexOf(word.charAt(word.length() - 1)) + 1);
+            return now.toLocalDate().with(weekday).plusWeeks(word.startsWith("下") ? 1 : 0);
+        }
         return found.group(2) == null
-                ? now.toLocalDate().plusDays(List.of("昨天", "今天", "明天", "后天").indexOf(found.group(1)) - 1L)
+                ? now.toLocalDate().plusDays(List.of("昨天", "今天", "明天", "后天").indexOf(word) - 1L)
                 : date(found.group(2), found.group(3));
     }
 

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.ChineseDates;
 
 /** Turns words such as 明天 into dates, which stay true however long a message waits. */
 final class RelativeDays {
@@ -12,7 +13,8 @@ final class RelativeDays {
     private static final Map<Character, String> PARTS = Map.of('天', "", '早', "早上", '晚', "晚上");
 
     /** Words in quotation marks are what the reader is asked to type. */
-    private static final Pattern DAY = Pattern.compile("“[^“”]{0,40}”|([昨今明][天早晚]|后天)([0-9]{1,2}月[0-9]{1,2}日)?");
+    private static final Pattern DAY =
+            Pattern.compile("“[^“”]{0,40}”|([昨今明][天早晚]|后天|[这下]周[一二三四五六日](?=[上中下]午|晚上))([0-9]{1,2}月[0-9]{1,2}日)?");
 
     private static final Pattern BEFORE_DATE = Pattern.compile("[昨今明后]天(?=[0-9]{1,2}月[0-9]{1,2}日（周)");
 
@@ -35,8 +37,14 @@ final class RelativeDays {
         if (found.group(2) != null) {
             return found.group(2);
         }
-        LocalDate day = written.plusDays(OFFSETS.getOrDefault(found.group(1).charAt(0), 0));
+        LocalDate day = day(found.group(1), written);
         return day.getMonthValue() + "月" + day.getDayOfMonth() + "日"
                 + PARTS.getOrDefault(found.group(1).charAt(1), "");
+    }
+
+    private static LocalDate day(String word, LocalDate written) {
+        return word.contains("周")
+                ? ChineseDates.find(word, written).orElseThrow()
+                : written.plusDays(OFFSETS.getOrDefault(word.charAt(0), 0));
     }
 }

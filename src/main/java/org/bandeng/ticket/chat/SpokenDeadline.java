@@ -32,11 +32,11 @@ record SpokenDeadline(LocalDate day, String time) {
         return near ? byClock(roundedUp(minute, 30)) : new SpokenDeadline(dayOf(minute), partOfDay(minute));
     }
 
-    /** Returns 周六 or 下周一 for a day after 后天; empty if it is sooner, or later than next week. */
+    /** Returns 这周六 or 下周一 for a day after 后天; empty if it is sooner, or later than next week. */
     Optional<String> weekday(LocalDate today) {
         long weeks = ChronoUnit.WEEKS.between(today.with(DayOfWeek.MONDAY), day);
         return day.isAfter(today.plusDays(2)) && weeks <= 1
-                ? Optional.of((weeks == 1 ? "下" : "") + ChineseDates.format(day.getDayOfWeek()))
+                ? Optional.of((weeks == 1 ? "下" : "这") + ChineseDates.format(day.getDayOfWeek()))
                 : Optional.empty();
     }
 

@@ -131,7 +131,9 @@ public final class AnswerPatterns {
         for (String about : script.head().about()) {
             rest = rest.replace(normalize(about), "");
         }
-        if (!rest.equals(said) && (BROKEN.occursIn(said) || DEED.occursIn(said))) {
+        boolean named =
+                !rest.equals(said) || !script.head().subjects().namedIn(said).isEmpty();
+        if (named && (BROKEN.occursIn(said) || DEED.occursIn(said))) {
             return false;
         }
         return !TROUBLE.occursIn(FILLER_PHRASES.replaceAll(normalize(words), ""))

@@ -24,6 +24,10 @@ class OneSubjectTest {
     @CsvSource({
         "12号楼后面工地深夜施工扰民, 工地的灯光整夜照着，居民无法入睡",
         "12号楼后面工地深夜施工扰民, 严重影响小区居民生活",
+        "3号楼2单元平台上垃圾多年未清, 保洁说不归她管，管家说上去得另外请人，让我自己想办法",
+        "3号楼3单元有人私建砖房, 希望借这次老旧小区改造的机会一并拆掉，还地于民",
+        "7号楼2单元电动车充电口严重不足, 西门边有块闲置空地，建议加以利用，做到疏堵结合",
+        "3号楼2单元楼道灯坏了, 难道要等人摔了才修吗",
         "6号楼楼下棋牌室半夜太吵, 想问下这家店有没有营业执照？",
         "9号楼旁边的工地夜里打桩, 我要投诉幸福里旁边的工地，夜里打桩噪音扰民，老人睡不好",
         "1号楼1单元楼道堆了杂物, 找物业也没用，需要你们派人来看下，谢谢",
@@ -59,6 +63,9 @@ class OneSubjectTest {
     @CsvSource({
         "另外楼道的窗户从去年冬天起就关不严，一下雨墙皮就往下掉，找了好几回都没人来看, facilities",
         "电梯也坏了, elevator",
+        "好的，哦对了电梯有异响, elevator",
+        "东门那边的垃圾好几天没人清了，味道特别大, sanitation",
+        "我刚才遛弯的时候看见，南门的路灯不亮了好几盏, lighting",
         "5号楼2单元门口的垃圾已经一个多星期没有人来清理了，味道很大，大家都绕着走, sanitation",
         "电梯按钮失灵, elevator"
     })
@@ -68,6 +75,22 @@ class OneSubjectTest {
         talk.say(words);
 
         assertThat(talk.opened()).extracting(DialogAction.OpenTicket::category).containsExactly(category);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"现在越漏越大，流到电闸上了", "都滴到空开上了", "这下坏了，水跑到电盒子里了"})
+    void aLeakThatReachesTheFuseBoxRaisesTheAlarm(String words) {
+        talk.say("3号楼2单元601屋顶渗水");
+
+        assertThat(talk.say(words).reply()).contains("别碰湿了的电闸");
+        assertThat(talk.done).hasAtLeastOneElementOfType(DialogAction.RaiseAlarm.class);
+    }
+
+    @Test
+    void aBrokenThingNeedsNoFurtherDescription() {
+        talk.say("3号楼2单元秋千坏了");
+
+        assertThat(talk.opened()).extracting(DialogAction.OpenTicket::category).containsExactly("facilities");
     }
 
     @Test

@@ -57,8 +57,13 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
                 || (isFurther() && words.statesFault() && isOtherKind(earlier) && !isBackground());
     }
 
+    /** 也 and 还 are so common that in longer words they count only beside a thing or a fault. */
     private boolean isFurther() {
-        return isSure() && words.isChat() && words.has(Cue.ALSO);
+        return isSure()
+                && words.isChat()
+                && words.parts().stream()
+                        .filter(part -> part.has(Cue.ALSO))
+                        .anyMatch(part -> words.isShort() || part.statesFault() || hasScript(part::namesThing));
     }
 
     private boolean isOwnReport(Earlier earlier) {
@@ -97,8 +102,20 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
                 && !report.place().wide()
                 && report.place().places().stream()
                         .anyMatch(place -> !earlier.place.startsWith(place.name())
-                                && ((isSure() && (words.isChat() || words.statesFault()))
+                                && ((isSure() && isProblemAtSpot(earlier))
                                         || KnownPlace.isIndoors(reader.placeWithId(place.value()))));
+    }
+
+    /** A story names a spot for the way there, or in a proposal: 西门边有块空地，建议利用起来. */
+    private boolean isProblemAtSpot(Earlier earlier) {
+        if (words.isShort()
+                || words.parts().stream().anyMatch(part -> part.place().named() && part.statesFault())) {
+            return true;
+        }
+        Clause opening = words.first();
+        return (words.isChat() || words.statesFault())
+                && opening.place().named()
+                && hasScript(script -> script.isConcrete() && (isOtherKind(earlier) || opening.namesThing(script)));
     }
 
     /** A few words that name a thing and its fault are a report, whatever the model doubts. */

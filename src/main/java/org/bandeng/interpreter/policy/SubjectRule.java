@@ -202,16 +202,19 @@ record SubjectRule(
         double probability = turn.readings()
                 .labelled(label -> label.isReport() || label.verb() == Verb.ASK)
                 .total();
-        String script = about.ticket().script();
         // A story goes on in sentences of several clauses, so those need more evidence.
-        return (said.parts().size() == 1 && said.isChat())
+        boolean likely = said.parts().size() == 1
                 ? probability >= MAYBE_OTHER
-                        && said.category()
-                                .filter(own -> own.name().equals(script))
-                                .isEmpty()
-                : probability >= Thresholds.MAYBE_REPORT
-                        && Problems.isUnlike(said, script)
-                        && said.problem().filter(Clause.Problem::isConcrete).isPresent();
+                : probability >= Thresholds.MAYBE_REPORT && hasClearTopic();
+        return likely && Problems.isUnlike(said, about.ticket().script());
+    }
+
+    private boolean hasClearTopic() {
+        return (said.isChat() && said.sureCategory().isPresent())
+                || said.problem()
+                        .filter(problem -> problem.isConcrete()
+                                && (said.isChat() || said.statesFault() || said.namesThing(problem.script())))
+                        .isPresent();
     }
 
     /** Such words say more than a remark does, and would be a report, a complaint or a question by themselves. */

@@ -135,11 +135,15 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
     private Optional<Command> otherMatter(KnownTicket ticket) {
         Clause words = wordsAbout(ticket);
         return words.today()
-                .filter(match -> (words.isChat() || !ticket.isToldWithin(Subject.GAP))
+                .filter(match -> (isPlain(words, match) || !ticket.isToldWithin(Subject.GAP))
                         && !decision.has(FollowUpCommand.Recategorize.class)
                         && !isKnown(match, ticket.words()))
                 .flatMap(match -> turn.reports().problemIn(words.words()))
                 .filter(report -> turn.starts(report, script -> !script.name().equals(ticket.script())));
+    }
+
+    private static boolean isPlain(Clause words, Match match) {
+        return words.isChat() && (words.statesFault() || (match.isSure() && words.isSureReport()));
     }
 
     /** A bare 没有 answers our question. Read after the report of a tap, it would say that there is no water. */

@@ -14,7 +14,7 @@ final class RelativeDays {
 
     /** Words in quotation marks are what the reader is asked to type. */
     private static final Pattern DAY =
-            Pattern.compile("“[^“”]{0,40}”|([昨今明][天早晚]|后天|[这下]周[一二三四五六日](?=[上中下]午|晚上))([0-9]{1,2}月[0-9]{1,2}日)?");
+            Pattern.compile("“[^“”]{0,40}”|([昨今明][天早晚]|后天|[这下]周[一二三四五六日])([0-9]{1,2}月[0-9]{1,2}日)?");
 
     private static final Pattern BEFORE_DATE = Pattern.compile("[昨今明后]天(?=[0-9]{1,2}月[0-9]{1,2}日（周)");
 

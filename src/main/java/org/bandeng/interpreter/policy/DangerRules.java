@@ -7,7 +7,9 @@ import java.util.stream.Stream;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -94,8 +96,10 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
         Decision ordinary = turn.decision();
         Optional<DangerSigns.Sign> sign = message.dangerSign().filter(any -> !isEnquiryAfterHearsay());
         // A language model can cause this question, but no alarm.
-        boolean suspected =
-                sign.isPresent() || !message.alarm().isEmpty() || readings.probabilityOf(Verb.RAISE_ALARM) > 0;
+        boolean suspected = sign.isPresent()
+                || !message.alarm().isEmpty()
+                || readings.probabilityOf(Verb.RAISE_ALARM) > 0
+                || alarmsWithReport();
         if (!suspected
                 || situation.isInDanger()
                 || ordinary.has(GeneralCommand.Deny.class, EmergencyCommand.class)
@@ -108,6 +112,25 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
         return new Decision.Confirm(
                 ordinary.commands().isEmpty() ? List.of(turn.safe()) : ordinary.commands(),
                 new Confirmation(Confirmation.Kind.DANGER, List.of(), message.text(), 0, call));
+    }
+
+    /** Two harmless pieces of a story can be a danger together: 家里没电了, then 我妈要用制氧机. */
+    private boolean alarmsWithReport() {
+        if (!(turn.subject() instanceof Subject.OfTicket about)
+                || !turn.isInStory()
+                || !about.ticket().today()
+                || !message.mayTellOfHarm()) {
+            return false;
+        }
+        Clause report = turn.said().read(about.ticket().words());
+        // The sender has been asked already about a report that has a sign by itself.
+        return alarms(report.and(turn.said()))
+                && !alarms(report)
+                && message.analyses().dangerSign(report.text()).isEmpty();
+    }
+
+    private boolean alarms(Clause words) {
+        return !message.understanding().detectEmergency(words.text(), 0).isEmpty();
     }
 
     private boolean isEnquiryAfterHearsay() {

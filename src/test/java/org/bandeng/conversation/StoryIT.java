@@ -53,6 +53,23 @@ class StoryIT extends TownStories {
     }
 
     @Test
+    void aStoryGoesOnPastTheQuestionAboutDanger() {
+        auntLi.reports("7号楼1单元楼道堆了好多纸箱");
+        assertThat(auntLi.says("万一着火了跑都跑不掉")).contains("有没有人有危险");
+        auntLi.says("就是三楼老太太捡的");
+
+        assertThat(tickets(auntLi).each("summary")).containsExactly("7号楼1单元楼道堆了好多纸箱；万一着火了跑都跑不掉；就是三楼老太太捡的");
+    }
+
+    @Test
+    void aClosingFormulaIsPartOfTheStory() {
+        List<String> pieces = List.of(COMPLAINT.get(0), COMPLAINT.get(1), "盼复，谢谢。");
+        pieces.forEach(auntLi::says);
+
+        assertThat(tickets(auntLi).each("summary")).containsExactly(String.join("；", pieces));
+    }
+
+    @Test
     void aLongStoryLosesNothing() {
         String history = COMPLAINT.get(1).repeat(15);
         List.of(COMPLAINT.get(0), history, COMPLAINT.get(2)).forEach(auntLi::says);

@@ -3,6 +3,7 @@ package org.bandeng.conversation.handler;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
@@ -86,13 +87,32 @@ public class CommandExecutor {
         String story = plan.storyOf(decision);
         MessageContext context = given.withUnderstood(given.understood().withStory(story));
         boolean goesOn = decision.named()
-                .anyMatch(ticket -> !plan.situation().storyOf(ticket).isEmpty());
+                        .anyMatch(ticket -> !plan.situation().storyOf(ticket).isEmpty())
+                || closesStory(story, plan)
+                || passesOverDangerQuestion(decision, plan.situation());
         return execute(decision, plan.situation(), context)
                 .delayUntil(result -> story.isEmpty()
                                 || (!goesOn
                                         && context.reader().mask(plan.text()).length() <= LONGEST_BARE_COMMAND)
                         ? Mono.empty()
                         : actions.execute(new DialogAction.KeepWords(story), context));
+    }
+
+    /** 盼复，谢谢 is read as thanks, but belongs to the pieces before it. */
+    private static boolean closesStory(String number, Plan plan) {
+        return Clauses.of(plan.text()).size() > 1
+                && plan.situation()
+                        .ticket(number)
+                        .filter(ticket -> !plan.situation().storyOf(ticket).isEmpty())
+                        .isPresent();
+    }
+
+    /** No command takes the words of a sender who just goes on with the story. Words of despair stay off a repair's ticket. */
+    private static boolean passesOverDangerQuestion(Decision decision, Situation situation) {
+        return decision instanceof Decision.Confirm confirm
+                && confirm.again()
+                && confirm.question().kind() == Confirmation.Kind.DANGER
+                && !confirm.question().isAboutCrisis(situation.texts());
     }
 
     private Mono<TurnResult> withinLimit(

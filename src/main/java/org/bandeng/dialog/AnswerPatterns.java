@@ -24,8 +24,10 @@ public final class AnswerPatterns {
             "不想说", "不说", "不方便说", "不告诉你", "跳过", "下一个", "不知道", "不清楚", "不晓得", "不记得", "记不清", "忘了", "说不清", "随便", "都行",
             "我也不知道", "我不知道", "我也不清楚", "我不清楚", "不想填", "不填", "不用问了", "你看着办", "都不是", "都不对", "哪个都不是", "哪件都不是", "两个都不是",
             "不留", "都不是这些");
+
+    /** 2门 is a unit, but after the number of a flat, 门 begins the report: 301门铃坏了. */
     private static final TextPattern ADDRESS =
-            TextPattern.compile("(?:[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|门|室))+[0-9]{0,4}");
+            TextPattern.compile("(?:[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢|座|单元|(?<![0-9]{3})门|室))+[0-9]{0,4}");
 
     /** Filler words that say nothing about the problem. */
     private static final TextPattern FILLER_WORDS = TextPattern.compile(
@@ -131,9 +133,7 @@ public final class AnswerPatterns {
         for (String about : script.head().about()) {
             rest = rest.replace(normalize(about), "");
         }
-        boolean named =
-                !rest.equals(said) || !script.head().subjects().namedIn(said).isEmpty();
-        if (named && (BROKEN.occursIn(said) || DEED.occursIn(said))) {
+        if (!rest.equals(said) && (BROKEN.occursIn(said) || DEED.occursIn(said))) {
             return false;
         }
         return !TROUBLE.occursIn(FILLER_PHRASES.replaceAll(normalize(words), ""))

@@ -63,7 +63,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
 
     /** 灯在5号楼 and 就是东门那个 say where the problem is. The group is what they say it of. */
     private static final TextPattern SAYS_WHERE =
-            TextPattern.compile("(?:^| |(.))(?:[是在]|门牌号?|房号)(?=[0-9a-zA-Z一二三四五六七八九十东西南北地负中])");
+            TextPattern.compile("(?:^| |(.))(?:[是在]|门牌号?|房号)(?=[0-9a-zA-Z一二三四五六七八九十东西南北地负中])(?!.{1,3}米)");
 
     private static final TextPattern FULL_ADDRESS = TextPattern.compile("(?:号楼|[栋幢座]) ?" + NUMBER + "{1,2}单元");
 

@@ -22,12 +22,12 @@ final class SideAddress {
 
     /** What may follow the speaker's address in a clause that reports no trouble there. */
     private static final String INTRODUCTION =
-            "(?:的|这边|这里|这儿|住|住户|业主|居民|租户|家里|阳台上?|楼下|门口|上班|出来|的?老?.(?:师傅|阿姨|先生|女士)){0,3}";
+            "(?:的|这边|这里|这儿|住|住户|业主|居民|租户|家里|阳台上?|楼下|门口|上班|出来|的[老小].|的?老?.(?:师傅|阿姨|先生|女士)){0,3}";
 
     /** The trouble's address comes in the next clause, or later after a word that turns to it. */
-    private static final Pattern TURN =
-            Pattern.compile(INTRODUCTION + "(?:[,。;! ]++(?![^,。;! ]*(?:家里|屋里|我家|了))[^,。;! ]{0,12}"
-                    + "|(?:[,。;! ].*|.{0,3})(?:" + NOTICES + "|的是|问题[在是]|不过|但是?|可是|[妈爸婆他她]们?[家住在]{1,2})[^,。;! ]{0,4})");
+    private static final Pattern TURN = Pattern.compile(
+            INTRODUCTION + "(?:[,。;! ]++(?![^,。;! ]*(?:家里|屋里|我家|了))[^,。;! ]{0,12}" + "|(?:[,。;! ].*|.{0,3})(?:"
+                    + NOTICES + "|走到|的是|问题[在是]|不过|但是?|可是|[妈爸婆他她]们?[家住在]{1,2})[^,。;! ]{0,4})");
 
     /** A place that is named for contrast or as the way to the trouble. */
     private static final Pattern UNAFFECTED = Pattern.compile("(?:的[^,。 ]{0,3}|这边|那边)?[都倒还就也]?是?"

@@ -28,6 +28,9 @@ class OneSubjectTest {
         "3号楼3单元有人私建砖房, 希望借这次老旧小区改造的机会一并拆掉，还地于民",
         "7号楼2单元电动车充电口严重不足, 西门边有块闲置空地，建议加以利用，做到疏堵结合",
         "3号楼2单元楼道灯坏了, 难道要等人摔了才修吗",
+        "2号楼1单元楼道贴满了小广告, 开锁的、贷款的、回收老酒的，从一楼一直盖章盖到七楼，找不到巴掌大的白墙",
+        "3号楼1单元篮筐歪了一暑假, 网没了，板子也裂了",
+        "2号楼3单元门口电动车乱停, 车棚就在五十米外，那些人就是不肯多走两步",
         "6号楼楼下棋牌室半夜太吵, 想问下这家店有没有营业执照？",
         "9号楼旁边的工地夜里打桩, 我要投诉幸福里旁边的工地，夜里打桩噪音扰民，老人睡不好",
         "1号楼1单元楼道堆了杂物, 找物业也没用，需要你们派人来看下，谢谢",
@@ -63,6 +66,11 @@ class OneSubjectTest {
     @CsvSource({
         "另外楼道的窗户从去年冬天起就关不严，一下雨墙皮就往下掉，找了好几回都没人来看, facilities",
         "电梯也坏了, elevator",
+        "家里一点水都没有，饭都做不了, water-power-gas-heating",
+        "我想反映另外一个问题，楼上天天半夜唱歌，吵得睡不着, noise",
+        "我们单元还有个问题，垃圾三天没人收了，臭得很, sanitation",
+        "跟你们说一下，南门有好几只流浪狗，天天追着人叫, pets",
+        "楼上也天天半夜唱歌，吵得我们一家人都睡不着觉, noise",
         "好的，哦对了电梯有异响, elevator",
         "东门那边的垃圾好几天没人清了，味道特别大, sanitation",
         "我刚才遛弯的时候看见，南门的路灯不亮了好几盏, lighting",
@@ -88,9 +96,33 @@ class OneSubjectTest {
 
     @Test
     void aBrokenThingNeedsNoFurtherDescription() {
-        talk.say("3号楼2单元秋千坏了");
+        talk.say("3号楼2单元301门铃坏了");
 
         assertThat(talk.opened()).extracting(DialogAction.OpenTicket::category).containsExactly("facilities");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"家里没电了, 我妈要用制氧机，今天能来吗, true", "家里没电了, 孩子还要写作业, false", "卫生间漏水, 总闸关了还在流水, false"})
+    void aPieceIsCheckedForDangerWithItsReport(String report, String words, boolean warned) {
+        talk.say("3号楼2单元601" + report);
+
+        assertThat(talk.say(words).reply().contains("请马上打")).isEqualTo(warned);
+    }
+
+    @Test
+    void aFaultBesidePraiseReachesAPerson() {
+        talk.say("表扬一下12号楼1单元的保洁大姐，扫得真干净");
+
+        assertThat(talk.say("就是二楼灯坏了，有空换一下").reply()).contains("另一件事");
+        assertThat(talk.done).hasAtLeastOneElementOfType(DialogAction.HandOver.class);
+    }
+
+    @Test
+    void aRemarkReplacesNoCategory() {
+        talk.say("我爸一个人住10号楼1单元202，八十多了");
+        talk.say("想请社区有空上门看看他");
+
+        assertThat(talk.say("他耳朵背，敲门大点声").reply()).contains("记").doesNotContain("改按");
     }
 
     @Test
@@ -142,7 +174,12 @@ class OneSubjectTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2号楼后院有人违建，盖了三层, 幸福里2号楼", "7号楼的饭店油烟太大, 幸福里7号楼", "挨着2号楼的5号楼1单元门禁坏了, 幸福里5号楼1单元"})
+    @CsvSource({
+        "2号楼后院有人违建，盖了三层, 幸福里2号楼",
+        "7号楼的饭店油烟太大, 幸福里7号楼",
+        "我是8号楼2单元501的老王，早上去买菜，回来走到9号楼门口，地砖翘起来一块, 幸福里9号楼",
+        "挨着2号楼的5号楼1单元门禁坏了, 幸福里5号楼1单元"
+    })
     void thePlaceIsReadWithoutAQuestion(String report, String place) {
         talk.say(report);
 

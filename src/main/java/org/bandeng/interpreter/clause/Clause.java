@@ -184,10 +184,10 @@ public record Clause(
         return cues.beginsAt(cue, 0);
     }
 
-    /** Returns whether it has a word such as 另外. Deep in one of several clauses, it announces nothing: 上去要另外请人. */
+    /** Returns whether it has a word such as 另外. Inside a long sentence, 还有 only goes on with the same matter. */
     public boolean announcesMatter() {
         return isChat()
-                ? parts().stream().anyMatch(it -> it.cues.announcesMatter(parts().size() == 1))
+                ? has(Cue.CONNECTIVE)
                 : Clauses.sentences(text).stream().anyMatch(Clauses::beginsWithConnective)
                         || parts().stream().anyMatch(it -> it.beginsWith(Cue.CONNECTIVE) && !it.beginsWith(Cue.ALSO));
     }

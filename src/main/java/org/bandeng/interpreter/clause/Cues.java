@@ -12,9 +12,6 @@ import org.bandeng.dialog.NotificationTexts;
 /** The cue words in a text, from the first to the last. */
 public record Cues(List<Found> found) {
 
-    /** So many characters may precede a connective: 哦对了, 我这边还有. */
-    private static final int LONGEST_LEAD_IN = 3;
-
     /** The words of all cues, by their first character. */
     private static final LoadingCache<NotificationTexts, Map<Character, List<Found>>> INDEXES = Caffeine.newBuilder()
             .weakKeys()
@@ -52,11 +49,6 @@ public record Cues(List<Found> found) {
 
     boolean beginsAt(Cue cue, int at) {
         return of(cue).anyMatch(each -> each.from == at);
-    }
-
-    /** Words without a pause may turn to another matter anywhere. Whoever types pauses does so at the start of a clause. */
-    boolean announcesMatter(boolean withoutPause) {
-        return of(Cue.CONNECTIVE).anyMatch(each -> withoutPause || each.from <= LONGEST_LEAD_IN);
     }
 
     boolean endsAt(Cue cue, int at) {

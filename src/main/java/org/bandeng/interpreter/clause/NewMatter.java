@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.clause;
 
+import java.util.List;
 import java.util.function.Predicate;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.chinese.SharedCharacters;
@@ -33,7 +34,7 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
     }
 
     public boolean leaves(Earlier earlier) {
-        return words.announcesMatter()
+        return isAnnounced(earlier)
                 || isElsewhere(earlier)
                 || needsOwnTicket(earlier)
                 || ((isOwnReport(earlier) || isHeadline(earlier)) && !isBackground());
@@ -52,22 +53,41 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
 
     /** Nothing less cuts a long text into several tickets. */
     public boolean hasCueOrPlace(Earlier earlier) {
-        return words.announcesMatter()
+        return isAnnounced(earlier)
                 || isElsewhere(earlier)
                 || (isFurther() && words.statesFault() && isOtherKind(earlier) && !isBackground());
     }
 
-    /** 也 and 还 are so common that in longer words they count only beside a thing or a fault. */
+    /** 另外 at the start of a clause is enough. But 还有 also goes on with a list, and 要另外请人 announces nothing. */
+    private boolean isAnnounced(Earlier earlier) {
+        List<Clause> opened = words.parts().stream()
+                .filter(part -> part.beginsWith(Cue.CONNECTIVE))
+                .toList();
+        return words.announcesMatter()
+                && (opened.stream().anyMatch(part -> !part.beginsWith(Cue.ALSO))
+                        || ((!opened.isEmpty() || probability >= Thresholds.LIKELY)
+                                && (words.statesFault() || namesOwnThing(earlier))));
+    }
+
+    private boolean namesOwnThing(Earlier earlier) {
+        return isOtherKind(earlier)
+                || words.place().named()
+                || (hasScript(words::namesThing) && (words.isShort() || words.beginsWith(Cue.CONNECTIVE)));
+    }
+
+    /** 也 and 还 are common, so they count only at the start, or beside a thing or a fault. In longer words, 还 mostly means "still". */
     private boolean isFurther() {
         return isSure()
                 && words.isChat()
                 && words.parts().stream()
                         .filter(part -> part.has(Cue.ALSO))
-                        .anyMatch(part -> words.isShort() || part.statesFault() || hasScript(part::namesThing));
+                        .anyMatch(part -> (part.equals(words.first()) && (words.isShort() || part.has(Cue.TOO)))
+                                || part.statesFault()
+                                || hasScript(part::namesThing));
     }
 
     private boolean isOwnReport(Earlier earlier) {
-        return (isFurther() && (words.isShort() || isOtherKind(earlier)))
+        return (isFurther() && (words.isShort() ? namesOwnThing(earlier) : isOtherKind(earlier)))
                 || (earlier.ours && probability >= Thresholds.LIKELY && isOtherKind(earlier) && isPlain())
                 || (isSureForItsLength(earlier)
                         && isOtherThing(earlier)
@@ -102,20 +122,22 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
                 && !report.place().wide()
                 && report.place().places().stream()
                         .anyMatch(place -> !earlier.place.startsWith(place.name())
-                                && ((isSure() && isProblemAtSpot(earlier))
-                                        || KnownPlace.isIndoors(reader.placeWithId(place.value()))));
+                                && ((isSure() && isProblemThere(earlier))
+                                        || (KnownPlace.isIndoors(reader.placeWithId(place.value()))
+                                                && !isFloorOfSameMatter(place.name(), earlier))));
     }
 
-    /** A story names a spot for the way there, or in a proposal: 西门边有块空地，建议利用起来. */
-    private boolean isProblemAtSpot(Earlier earlier) {
-        if (words.isShort()
-                || words.parts().stream().anyMatch(part -> part.place().named() && part.statesFault())) {
-            return true;
-        }
-        Clause opening = words.first();
-        return (words.isChat() || words.statesFault())
-                && opening.place().named()
-                && hasScript(script -> script.isConcrete() && (isOtherKind(earlier) || opening.namesThing(script)));
+    private boolean isFloorOfSameMatter(String place, Earlier earlier) {
+        return !earlier.place.isEmpty() && place.startsWith(earlier.place) && !isOtherKind(earlier) && !words.isShort();
+    }
+
+    /** Returns whether the words report something at their place. A story also names one for the way there, or in a proposal. */
+    private boolean isProblemThere(Earlier earlier) {
+        boolean otherProblem = Problems.isUnlike(words, earlier.script) && hasScript(Script::isConcrete);
+        boolean namedThere = words.parts().stream()
+                .filter(part -> part.place().named())
+                .anyMatch(part -> hasScript(part::namesThing) || (part.statesFault() && isOtherKind(earlier)));
+        return words.isShort() || ((words.isChat() || words.statesFault()) && (otherProblem || namedThere));
     }
 
     /** A few words that name a thing and its fault are a report, whatever the model doubts. */
@@ -159,7 +181,7 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
         return hasScript(script -> isOtherKind(earlier)
                 ? !script.head().inPassing() || !words.mayBeAnger()
                 : script.isConcrete()
-                        && (words.namesThing(script) || report.place().named()));
+                        && (words.namesThing(script) || words.place().named()));
     }
 
     /** 工地的灯光整夜照着 takes up a word of the complaint about the 工地, and names no fault of its own. */

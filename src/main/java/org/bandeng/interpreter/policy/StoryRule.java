@@ -83,7 +83,7 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
                 : command;
     }
 
-    /** A category that differs from the vote so far is somebody's choice, and stays. */
+    /** A category that differs from the vote so far is somebody's choice, and stays. So it does after a mere remark: 敲门大点声. */
     private Optional<Command> otherCategory(KnownTicket ticket) {
         if (turn.isChosen() || turn.isAside() || !SubjectRule.keepsWords(decision)) {
             return Optional.empty();
@@ -91,6 +91,7 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
         List<String> pieces = new ArrayList<>(List.of(ticket.words()));
         pieces.addAll(turn.situation().storyOf(ticket));
         boolean voted = turn.reports().category(pieces).equals(ticket.script())
+                && said.isReport()
                 && !said.read(ticket.words()).isTaught();
         boolean grievance = ticket.isEnquiry(turn.situation().scripts())
                 && !said.isQuestion()

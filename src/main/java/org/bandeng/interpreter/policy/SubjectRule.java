@@ -206,7 +206,16 @@ record SubjectRule(
         boolean likely = said.parts().size() == 1
                 ? probability >= MAYBE_OTHER
                 : probability >= Thresholds.MAYBE_REPORT && hasClearTopic();
-        return likely && Problems.isUnlike(said, about.ticket().script());
+        return (likely && Problems.isUnlike(said, about.ticket().script())) || namesOtherFault();
+    }
+
+    /** Returns whether a few words say that something is broken which the subject's assignee may not look after. */
+    boolean namesOtherFault() {
+        return subject instanceof Subject.OfTicket about
+                && said.isShort()
+                && said.statesFault()
+                && said.problem().filter(Clause.Problem::isConcrete).isPresent()
+                && Problems.isUnlike(said, about.ticket().script());
     }
 
     private boolean hasClearTopic() {

@@ -9,6 +9,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Problems;
 import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -135,14 +136,25 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
     private Optional<Command> otherMatter(KnownTicket ticket) {
         Clause words = wordsAbout(ticket);
         return words.today()
-                .filter(match -> (isPlain(words, match) || !ticket.isToldWithin(Subject.GAP))
+                .filter(match -> (isClearReport(words, match) || !ticket.isToldWithin(Subject.GAP))
                         && !decision.has(FollowUpCommand.Recategorize.class)
                         && !isKnown(match, ticket.words()))
-                .flatMap(match -> turn.reports().problemIn(words.words()))
+                .flatMap(match -> turn.reports().problemIn(words.words()).or(() -> guessedReport(words, ticket)))
                 .filter(report -> turn.starts(report, script -> !script.name().equals(ticket.script())));
     }
 
-    private static boolean isPlain(Clause words, Match match) {
+    /** Without a keyword, the model must take the words for a report even beside the ticket: 家里一点水都没有. */
+    private Optional<Command> guessedReport(Clause words, KnownTicket ticket) {
+        return words.problem()
+                .filter(problem -> problem.isConcrete()
+                        && words.isShort()
+                        && Problems.isUnlike(words, ticket.script())
+                        && turn.readings().ofReport() >= Thresholds.MAYBE_REPORT)
+                .map(problem -> turn.reports().start(problem.script(), words.words()));
+    }
+
+    /** Inside a story, a faint likeness to a row of the list opens no ticket. */
+    private static boolean isClearReport(Clause words, Match match) {
         return words.isChat() && (words.statesFault() || (match.isSure() && words.isSureReport()));
     }
 

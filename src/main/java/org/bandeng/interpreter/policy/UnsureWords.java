@@ -30,7 +30,9 @@ record UnsureWords(Turn turn, Decision decision) {
     }
 
     Decision apply() {
-        return !turn.withStaff() && isOnlyNoted() && (mayBeCommand() || mayBeFurtherMatter())
+        return !turn.withStaff()
+                        && isOnlyNoted()
+                        && (mayBeCommand() || mayBeFurtherMatter() || new SubjectRule(turn).namesOtherFault())
                 ? decision.withCommands(
                         Stream.concat(decision.commands().stream(), Stream.of(GeneralCommand.PassOn.BESIDE_NOTE))
                                 .toList())

@@ -150,6 +150,13 @@ public final class Message {
         return reader.understanding().detectEmergency(sentence, 0);
     }
 
+    /** Returns whether it makes a danger of an earlier report that has no sign of one by itself. */
+    public boolean alarmsAfter(String report) {
+        return !understanding().detectEmergency(report + "，" + text, 0).isEmpty()
+                && understanding().detectEmergency(report, 0).isEmpty()
+                && analyses().dangerSign(report).isEmpty();
+    }
+
     public double alarmProbability() {
         return reader.understanding().emergencyProbability(sentence);
     }

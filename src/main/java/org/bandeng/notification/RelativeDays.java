@@ -1,10 +1,10 @@
 package org.bandeng.notification;
 
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.bandeng.chinese.ChineseDates;
 
 /** Turns words such as 明天 into dates, which stay true however long a message waits. */
 final class RelativeDays {
@@ -44,7 +44,8 @@ final class RelativeDays {
 
     private static LocalDate day(String word, LocalDate written) {
         return word.contains("周")
-                ? ChineseDates.find(word, written).orElseThrow()
+                ? written.plusWeeks(word.startsWith("下") ? 1 : 0)
+                        .with(DayOfWeek.of("一二三四五六日".indexOf(word.charAt(2)) + 1))
                 : written.plusDays(OFFSETS.getOrDefault(word.charAt(0), 0));
     }
 }

@@ -9,7 +9,6 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
-import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -116,21 +115,11 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
 
     /** Two harmless pieces of a story can be a danger together: 家里没电了, then 我妈要用制氧机. */
     private boolean alarmsWithReport() {
-        if (!(turn.subject() instanceof Subject.OfTicket about)
-                || !turn.isInStory()
-                || !about.ticket().today()
-                || !message.mayTellOfHarm()) {
-            return false;
-        }
-        Clause report = turn.said().read(about.ticket().words());
-        // The sender has been asked already about a report that has a sign by itself.
-        return alarms(report.and(turn.said()))
-                && !alarms(report)
-                && message.analyses().dangerSign(report.text()).isEmpty();
-    }
-
-    private boolean alarms(Clause words) {
-        return !message.understanding().detectEmergency(words.text(), 0).isEmpty();
+        return turn.subject() instanceof Subject.OfTicket about
+                && turn.isInStory()
+                && about.ticket().today()
+                && message.mayTellOfHarm()
+                && message.alarmsAfter(about.ticket().words());
     }
 
     private boolean isEnquiryAfterHearsay() {

@@ -2,8 +2,10 @@ package org.bandeng.chinese;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Converts text to pinyin without tones, because transcribed voice messages contain wrong characters with the right sound. */
@@ -58,5 +60,15 @@ public final class FuzzyPinyin {
             plain = plain.replace(pair[0], pair[1]);
         }
         return plain;
+    }
+
+    /** Returns whether lower-case letters without spaces contain a name's pinyin. */
+    public static boolean isSpelledIn(String name, String letters) {
+        String spelling = name.toLowerCase(Locale.ROOT)
+                .codePoints()
+                .filter(Character::isLetterOrDigit)
+                .mapToObj(sign -> "(?:" + String.join("|", PinyinTable.syllablesOf(sign)) + ")")
+                .collect(Collectors.joining());
+        return name.length() > 1 && Pattern.compile(spelling).matcher(letters).find();
     }
 }

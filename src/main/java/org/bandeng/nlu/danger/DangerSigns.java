@@ -83,7 +83,10 @@ public final class DangerSigns {
     /** Finds a sign that the message neither denies nor merely supposes. */
     public static Optional<Sign> in(String message) {
         return SHIPPED.find(
-                PlainText.toHalfWidth(PlainText.withoutCodes(message)).toLowerCase(Locale.ROOT));
+                        PlainText.toHalfWidth(PlainText.withoutCodes(message)).toLowerCase(Locale.ROOT))
+                .or(() -> EnglishSigns.in(message)
+                        .filter(any -> PlainText.isForeign(message))
+                        .map(hazard -> SHIPPED.sign(hazard.kind(), false)));
     }
 
     /** Returns whether the message names a hazard, a symptom, a child or an elder. */

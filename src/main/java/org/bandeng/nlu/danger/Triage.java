@@ -1,8 +1,11 @@
 package org.bandeng.nlu.danger;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bandeng.nlu.PlainText;
 import org.bandeng.nlu.TextAnalyses;
 
 /**
@@ -54,6 +57,10 @@ public record Triage(
         if (words.isBlank()) {
             return this;
         }
+        Optional<Hazard> english = EnglishSigns.in(words).filter(any -> PlainText.isForeign(words));
+        if (english.isPresent()) {
+            return with(english.get());
+        }
         List<String> recent = Stream.concat(
                         unexplained.stream().skip(unexplained.size() < READ_TOGETHER ? 0 : 1), Stream.of(words))
                 .distinct()
@@ -71,6 +78,22 @@ public record Triage(
                 RescueCalls.isStatedOnlyForAmbulance(words) || (ambulanceCalled && !RescueCalls.isStillNeeded(words)),
                 CardEvidence.union(evidence, together.evidence()),
                 all.isEmpty() ? recent : List.of());
+    }
+
+    /** The models cannot read English. Its word list gives the hazard, and the order in which hazards lead. */
+    private Triage with(Hazard named) {
+        if (named == Hazard.GENERAL) {
+            return this;
+        }
+        List<Hazard> all = new ArrayList<>(hazards);
+        all.add(EnglishSigns.outranks(named, hazard()) ? 0 : all.size(), named);
+        return new Triage(
+                all.stream().distinct().toList(),
+                casualtyOf(named),
+                isCalledFor(all.get(0)),
+                ambulanceCalled,
+                evidence,
+                List.of());
     }
 
     /** Such a message needs no earlier words, and an earlier report of a broken lift must not outrank its fire. */

@@ -1,0 +1,88 @@
+package org.bandeng.nlu.danger;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.bandeng.chinese.EnglishText;
+import org.bandeng.nlu.PlainText;
+
+/** Finds the plain English words of danger that {@code understanding/danger-english.yaml} lists. */
+public final class EnglishSigns {
+
+    private static final Pattern LATIN_WORD = Pattern.compile("[A-Za-z]{3}");
+    private static final EnglishSigns SHIPPED =
+            new EnglishSigns(WordFiles.read("understanding/danger-english.yaml", WordLists.class));
+
+    private final Map<Hazard, Pattern> signs = new LinkedHashMap<>();
+    private final Pattern everyday;
+    private final Pattern absent;
+    private final Pattern past;
+    private final Pattern present;
+
+    /** The keys of the signs are names, because a map of enum constants would lose the order of the file. */
+    private record WordLists(
+            List<String> people,
+            Map<String, List<String>> signs,
+            List<String> everyday,
+            List<String> absent,
+            List<String> past,
+            List<String> present) {}
+
+    private EnglishSigns(WordLists lists) {
+        lists.signs.forEach((hazard, words) -> signs.put(
+                Hazard.valueOf(hazard), Pattern.compile(anyOf(words).replace("PERSON", anyOf(lists.people)))));
+        everyday = Pattern.compile(anyOf(lists.everyday));
+        absent = Pattern.compile(anyOf(lists.absent) + " $");
+        past = Pattern.compile(anyOf(lists.past));
+        present = Pattern.compile(anyOf(lists.present));
+    }
+
+    private static String anyOf(List<String> phrases) {
+        return "\\b(?:" + String.join("|", phrases).replace(" ~ ", ",? (?:\\w+,? ){0,6}?") + ")\\b";
+    }
+
+    /** Finds the hazard that the message states as present. */
+    public static Optional<Hazard> in(String message) {
+        return LATIN_WORD.matcher(message).find() ? SHIPPED.find(plain(message)) : Optional.empty();
+    }
+
+    /** Returns whether the message has a sign at all, be it denied, feared or past. */
+    public static boolean isMentionedIn(String message) {
+        String text = plain(message);
+        return SHIPPED.signs.values().stream()
+                .anyMatch(sign -> sign.matcher(text).find());
+    }
+
+    /** Returns whether the advice for a hazard replaces that for an earlier one. One that the list lacks keeps its lead. */
+    static boolean outranks(Hazard later, Hazard earlier) {
+        List<Hazard> order = List.copyOf(SHIPPED.signs.keySet());
+        return order.indexOf(later) < order.indexOf(earlier);
+    }
+
+    /** Leaves words, single spaces, commas and full stops. Whoever "can not breathe" is conscious, so that must not contain "not breathe". */
+    private static String plain(String message) {
+        String text = EnglishText.normalize(PlainText.withoutCodes(message))
+                .replaceAll("[!?;:。\\n]+", ". ")
+                .replaceAll("[^a-z0-9,.]+", " ")
+                .replace("can not", "cannot");
+        return SHIPPED.everyday.matcher(text.strip()).replaceAll("_");
+    }
+
+    private Optional<Hazard> find(String text) {
+        return signs.entrySet().stream()
+                .filter(sign -> sign.getValue().matcher(text).results().anyMatch(found -> isStated(found, text)))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    private boolean isStated(MatchResult sign, String text) {
+        int start = Math.max(text.lastIndexOf(',', sign.start()), text.lastIndexOf('.', sign.start())) + 1;
+        String before = text.substring(start, sign.start());
+        String clause = before + text.substring(sign.start()).split("[,.]| and (?=the )", 2)[0];
+        return !absent.matcher(before).find()
+                && (!past.matcher(clause).find() || present.matcher(clause).find());
+    }
+}

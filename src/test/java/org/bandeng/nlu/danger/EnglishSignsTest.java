@@ -1,0 +1,55 @@
+package org.bandeng.nlu.danger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.bandeng.nlu.TextAnalyses;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EnglishSignsTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            my father is not breathing | CARDIAC_ARREST
+            Dad collapsed and isn’t breathing!! | CARDIAC_ARREST
+            I can not breathe | ILLNESS
+            he got an electric shock and is not breathing | LIVE_WIRE
+            FIRE in my kitchen | FIRE
+            no fire, but I smell gas | GAS
+            we are stuck in the lift | LIFT
+            We can't get out, the elevator has stopped | LIFT
+            my mother fell and can't get up | WOUND
+            my son is missing since yesterday | MISSING
+            a man is beating his wife | VIOLENCE
+            I want to kill myself | SELF_HARM
+            a woman is about to jump | HEIGHT
+            SOS | GENERAL
+            the fire door does not close |
+            the emergency light is broken |
+            this is not an emergency |
+            the boxes could catch fire |
+            There was a fire last week and the lamp is still broken |
+            the lift has stopped, nobody is trapped |
+            the radiators need bleeding |
+            the noise is killing me |
+            I don't want to live next to this rubbish |
+            """)
+    void findsOnlyPresentDangers(String words, Hazard hazard) {
+        assertThat(EnglishSigns.in(words).orElse(null)).isEqualTo(hazard);
+    }
+
+    @Test
+    void theGraverHazardKeepsTheLead() {
+        TextAnalyses analyses = new TextAnalyses();
+        Triage worse = Triage.of("my father has chest pain", analyses).after("he stopped breathing", analyses);
+
+        assertThat(worse.after("he is unconscious", analyses).hazard()).isEqualTo(Hazard.CARDIAC_ARREST);
+    }
+
+    @Test
+    void despairStaysPersonal() {
+        assertThat(Triage.isPersonal("I want to end my life", new TextAnalyses()))
+                .isTrue();
+    }
+}

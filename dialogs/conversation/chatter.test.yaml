@@ -22,10 +22,10 @@ stories:
         bot:
           - 这句话我没看明白，已经记下，转给工作人员了，他们看到后会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。
 
-  - case: 不是中文，再用英文说一遍
+  - case: 不是中文也不是英文，再用英文说一遍
     turns:
-      - resident: Something is wrong with my neighbour
+      - resident: Mon voisin fait trop de bruit
         does: [HandOver]
         bot:
           - 这句话我没看明白，已经记下，转给工作人员了，他们看到后会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。
-          - "I can only read Chinese, so I have passed your message to our staff. They will reply here. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police)."
+          - "I did not understand that, so I have passed your message to our staff. They will reply here. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police)."

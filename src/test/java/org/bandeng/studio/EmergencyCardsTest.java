@@ -280,7 +280,7 @@ class EmergencyCardsTest {
             我爸胸口疼得厉害/2号楼1单元301 | 好转也就医 | 缓过来了
             我老公倒地上没呼吸了/5-2-301 | 别停 | 缓过来了
             我老公倒地上没呼吸了/he is still not breathing | 别停 | 缓过来了
-            There is a fire in my kitchen/Building 5 unit 1 room 502 | 离开火场 | 有没有人有危险
+            There is a fire in my kitchen/Building 5 unit 1 room 502 | Get out and stay out | 有没有人有危险
             暖气片爆了 水往外喷 | 暖气阀 | 勒紧
             暖气片爆了 水往外喷/总阀在哪 | 暖气阀 | 厨房水槽
             水管爆了 屋里全是水/总阀在哪 | 厨房水槽 | 暖气阀

@@ -92,3 +92,8 @@ stories:
       - resident: 我是租户 能在这报修吗
         bot:
           - 可以，业主、租户和家里人都能在这里报，告诉我在哪里、怎么了就行。
+
+  - case: 也许不会中文
+    turns:
+      - resident: help
+        bot: [/您可以这样用我/, /write in English/]

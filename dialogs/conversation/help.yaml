@@ -16,3 +16,6 @@ steps:
       · 找工作人员：回复“人工”
       · 说错了：直接说“不对，是3单元”，或者回复“上一步”
       · 不想登记了：回复“取消”
+  - when: request.matches("^[A-Za-z]")
+    then:
+      - say: You can also write in English what is wrong and where. In an emergency, call 119 (fire), 120 (ambulance) or 110 (police).

@@ -48,7 +48,7 @@ passed-on: 这句话我没看明白，已经记下，转给工作人员了，他
 passed-on-brief: 您的话已经转给工作人员。
 # 拿不准居民要办什么，话记到单上以后加上这句。
 passed-on-too: 也转给工作人员了。
-passed-on-english: "I can only read Chinese, so I have passed your message to our staff. They will reply here. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police)."
+passed-on-english: "I did not understand that, so I have passed your message to our staff. They will reply here. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police)."
 # 不是中文的话报了危险，在急救话术后面加上这句。
 alarm-english: "Get to safety and call now: 119 (fire), 120 (ambulance) or 110 (police). Our staff can read what you write here. Please tell them your building, unit and flat."
 

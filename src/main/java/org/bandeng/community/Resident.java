@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param homeRoom the room number, such as 501; empty if unknown
  * @param isErased whether their personal data was erased, leaving only their tickets
  * @param withStaffSince when staff took over the conversation; null while the bot answers
+ * @param writesEnglish whether their last sentence was English
  */
 public record Resident(
         ResidentId id,
@@ -21,7 +22,8 @@ public record Resident(
         @Nullable PlaceId home,
         String homeRoom,
         @Nullable Instant withStaffSince,
-        boolean isErased) {
+        boolean isErased,
+        boolean writesEnglish) {
 
     public boolean isWithStaff() {
         return withStaffSince != null;

@@ -18,7 +18,7 @@ public class ResidentRepository {
 
     /** The columns of a {@link Resident}. */
     public static final String COLUMNS =
-            " id, open_id, account, followed, home_id, home_room, with_staff_since, erased_at is not null as is_erased ";
+            " id, open_id, account, followed, home_id, home_room, with_staff_since, erased_at is not null as is_erased, writes_english ";
 
     /** SQL condition for residents who can receive messages: they have WeChat or 企业微信, and are not erased. */
     public static final String IN_WECHAT =
@@ -130,6 +130,10 @@ public class ResidentRepository {
                 "update resident set with_staff_since = null where id = $1 and with_staff_since >= $2", id, since);
     }
 
+    public Mono<Void> updateLanguage(ResidentId id, boolean writesEnglish) {
+        return sql.execute("update resident set writes_english = $2 where id = $1", id, writesEnglish);
+    }
+
     /** Stores the resident's home address. */
     public Mono<Void> updateHome(ResidentId id, PlaceId home, String room) {
         return sql.execute("update resident set home_id = $1, home_room = $2 where id = $3", home, room, id);
@@ -167,6 +171,6 @@ public class ResidentRepository {
         return sql.execute("""
                 with unlinked as (update staff set resident_id = null where resident_id = $1)
                 update resident set open_id = 'erased-' || id, account = '', followed = false, with_staff_since = null, last_message_at = null,
-                    home_id = null, home_room = '', name = '', phone = null, phone_hash = null, erase_at = null, erased_at = $2 where id = $1""", id, clock.instant());
+                    home_id = null, home_room = '', writes_english = false, name = '', phone = null, phone_hash = null, erase_at = null, erased_at = $2 where id = $1""", id, clock.instant());
     }
 }

@@ -55,15 +55,17 @@ public record MessageContext(
      * @param text the words that were interpreted; empty for any other content
      * @param answers what the office's documents say, by question
      * @param story the number of the ticket whose text gets the whole message; empty if there is none
+     * @param english whether the reply is in English
      */
     public record Understood(
             String text,
             List<EngineResult.Note> notes,
             Map<String, FoundAnswer> answers,
-            @With String story) {
+            @With String story,
+            @With boolean english) {
 
         public Understood(String text, List<EngineResult.Note> notes, Map<String, FoundAnswer> answers) {
-            this(text, notes, answers, "");
+            this(text, notes, answers, "", false);
         }
 
         public static final Understood NOTHING = new Understood("", List.of(), Map.of());

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.command.FeatureHandlers;
 import org.bandeng.conversation.emergency.EmergencyReplies;
 import org.bandeng.conversation.handler.CommandExecutor;
@@ -15,8 +16,11 @@ import org.bandeng.conversation.reply.RepeatedQuestions;
 import org.bandeng.conversation.reply.VideoWording;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.english.EnglishRules;
+import org.bandeng.interpreter.english.LanguageChoice;
 import org.bandeng.interpreter.reading.ExactTicketCommands;
 import org.bandeng.interpreter.reading.Interpretation;
 import org.springframework.stereotype.Component;
@@ -40,6 +44,7 @@ public class MessageHandler {
     private final VideoWording videoWording;
     private final DialogActionExecutor actions;
     private final Transcript transcript;
+    private final ResidentRepository residents;
 
     /** Answers a message that has no text to interpret. */
     Mono<TurnResult> handle(MessageContext context) {
@@ -77,15 +82,23 @@ public class MessageHandler {
 
     Mono<TurnResult> carryOut(Plan plan, MessageContext context) {
         return handover.endExpiredLease(context)
-                .then(Mono.defer(() -> override.isInUse(context)
+                .then(Mono.defer(() -> !plan.english() && override.isInUse(context)
                         ? override.answer(plan, context)
                                 .map(new EmergencyReplies(plan.situation(), plan.text(), context)::applyTo)
                         : Mono.empty()))
                 .switchIfEmpty(Mono.defer(() -> executor.execute(plan, context)))
+                .delayUntil(result -> storeLanguage(plan, context))
                 .delayUntil(result -> answerRepairer(plan, context))
                 .flatMap(result -> withForwarded(result, context))
                 .flatMap(result -> handover.breakSilence(result, plan.situation(), context))
                 .flatMap(result -> videoWording.applyTo(result, context));
+    }
+
+    private Mono<Void> storeLanguage(Plan plan, MessageContext context) {
+        boolean english = plan.writesEnglishAfter(context);
+        return english == context.resident().writesEnglish()
+                ? Mono.empty()
+                : residents.updateLanguage(context.sender(), english);
     }
 
     /** A repairer who waits for an answer does not read the conversation that staff have. */
@@ -140,6 +153,17 @@ public class MessageHandler {
 
     /** A picture belongs to a feature or dialog that waits for one, to the sender's work, or to the ticket just talked about. */
     private Mono<TurnResult> handlePicture(Situation situation, MessageContext context) {
+        Message wordless = context.read("", "");
+        if (context.resident().writesEnglish()
+                && !context.subjects().staff()
+                && new LanguageChoice(situation, wordless).isEnglish(true)) {
+            return handover.unlessStaff(
+                    context,
+                    () -> executor.execute(
+                            Plan.inEnglish(
+                                    situation, wordless, List.of(), new EnglishRules(situation, wordless).forPicture()),
+                            context));
+        }
         Input picture = new Input.Picture(String.valueOf(context.media()));
         return features.handlePicture(situation, context)
                 .switchIfEmpty(Mono.defer(() -> context.isInDialog()
@@ -149,7 +173,6 @@ public class MessageHandler {
                                 .defaultIfEmpty(ExactTicketCommands.picture(situation))
                                 .flatMap(readings -> readings.isEmpty()
                                         ? dialogs.runEvent("stray-picture", context)
-                                        : executor.execute(
-                                                Plan.of(situation, context.read("", ""), readings), context)))));
+                                        : executor.execute(Plan.of(situation, wordless, readings), context)))));
     }
 }

@@ -4,12 +4,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lombok.With;
+import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.dialog.EngineResult;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.english.LanguageChoice;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.interpreter.policy.Rule;
@@ -27,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param mayBeOtherMatter whether the words might be a matter of their own, should they stay with their subject
  * @param suggestsOtherMatter whether that is likely enough to tell the sender
  * @param stories for each decision, the number of the ticket whose text gets the whole message, or an empty string
+ * @param english whether the reply is in English
  */
 public record Plan(
         Situation situation,
@@ -38,7 +44,8 @@ public record Plan(
         @Nullable Subject subject,
         boolean mayBeOtherMatter,
         boolean suggestsOtherMatter,
-        List<String> stories) {
+        List<String> stories,
+        boolean english) {
 
     private static final int NOTED_READINGS = 3;
 
@@ -58,7 +65,8 @@ public record Plan(
                 null,
                 false,
                 false,
-                Collections.nCopies(decisions.size(), ""));
+                Collections.nCopies(decisions.size(), ""),
+                false);
     }
 
     /** Lets the policy decide, and puts the masked names back. */
@@ -83,7 +91,43 @@ public record Plan(
                         .map(decision -> policy.storyOf(decision)
                                 .map(KnownTicket::number)
                                 .orElse(""))
-                        .toList());
+                        .toList(),
+                false);
+    }
+
+    /**
+     * Creates the plan for the main loop in English. Words that are passed on wait for a reader as Chinese ones do.
+     *
+     * @param ofFeatures tried first, because "west gate" has the form of a code
+     */
+    static Plan inEnglish(Situation situation, Message message, List<Command> ofFeatures, List<Command> commands) {
+        List<Decision> decisions = Stream.concat(
+                        ofFeatures.stream().map(Decision::of), Stream.of(new Decision.Execute(commands)))
+                .toList();
+        List<Rule> rules = commands.stream().anyMatch(GeneralCommand.PassOn.class::isInstance)
+                ? List.of(Rule.UNKNOWN_WORDS)
+                : List.of();
+        return new Plan(
+                situation.withWordsChanged(message::unmasked),
+                message.written(),
+                List.of(),
+                decisions,
+                Collections.nCopies(decisions.size(), rules),
+                Map.of(),
+                null,
+                false,
+                false,
+                Collections.nCopies(decisions.size(), ""),
+                true);
+    }
+
+    /** Returns whether the sender counts as writing English after this message. */
+    public boolean writesEnglishAfter(MessageContext context) {
+        return english
+                || (context.resident().writesEnglish()
+                        && !(context.content() instanceof InboundMessage.Content.Text typed
+                                && new LanguageChoice(situation, context.read(typed.text(), typed.choice()))
+                                        .isChinese()));
     }
 
     public String storyOf(Decision decision) {

@@ -9,6 +9,8 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.english.EnglishRules;
+import org.bandeng.interpreter.english.LanguageChoice;
 import org.bandeng.interpreter.reading.ExactCommands;
 import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.interpreter.reading.LearnedInterpreter;
@@ -50,16 +52,23 @@ public record TextPlanner(
                     Situation situation = tap.isEmpty() ? loaded : without(OpenQuestion.Source.CONFIRMATION, loaded);
                     Message message = context.read(text, tap).continuing(situation);
                     return features.recognize(message, context)
-                            .flatMap(ofFeatures -> plan(
-                                    context,
-                                    new VisitBesideStaff(situation, message)
-                                            .toInterpretIn(alone ->
-                                                    LearnedInterpreter.shipped().read(alone, message)),
-                                    message,
-                                    ofFeatures,
-                                    mayAskOutside));
+                            .flatMap(ofFeatures -> new LanguageChoice(situation, message)
+                                            .isEnglish(context.resident().writesEnglish())
+                                    ? Mono.just(Plan.inEnglish(
+                                            situation,
+                                            message,
+                                            ofFeatures,
+                                            new EnglishRules(situation, message).forText()))
+                                    : plan(
+                                            context,
+                                            new VisitBesideStaff(situation, message)
+                                                    .toInterpretIn(alone -> LearnedInterpreter.shipped()
+                                                            .read(alone, message)),
+                                            message,
+                                            ofFeatures,
+                                            mayAskOutside));
                 })
-                .flatMap(plan -> answers.addTo(plan, context, mayAskOutside));
+                .flatMap(plan -> plan.english() ? Mono.just(plan) : answers.addTo(plan, context, mayAskOutside));
     }
 
     /**

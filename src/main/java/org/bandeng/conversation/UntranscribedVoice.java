@@ -41,10 +41,12 @@ public class UntranscribedVoice {
     public Mono<TurnResult> handle(MessageContext context) {
         // In an emergency, the card gives the number.
         boolean brief = context.before().isInEmergency(clock.instant());
-        String numbers = notifications.text(Notice.of(brief ? "voice-received-brief" : "voice-received"));
+        boolean english = context.resident().writesEnglish();
+        String numbers = notifications.text(
+                Notice.of(english ? "english-voice-received" : brief ? "voice-received-brief" : "voice-received"));
         boolean inEmergency = brief && !context.isInDialog();
         Mono<TurnResult> reply = handover.isTakenOver(context)
-                .flatMap(taken -> taken || inEmergency
+                .flatMap(taken -> taken || inEmergency || english
                         ? Mono.just(TurnResult.of(numbers, context.before()))
                         : askForText(context).map(result -> result.precededBy(numbers)));
         return reply.delayUntil(result -> residents.handOver(context.sender()).then(alertStaff(context)));

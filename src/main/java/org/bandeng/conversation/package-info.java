@@ -12,6 +12,7 @@
             "dialog :: slot",
             "interpreter",
             "interpreter :: command",
+            "interpreter :: english",
             "interpreter :: learned",
             "interpreter :: llm",
             "interpreter :: policy",

@@ -94,6 +94,23 @@ public final class NotificationTexts {
         return DOUBLED_PUNCTUATION.replaceAll(template.fill(key -> values.getOrDefault(key, "")), "$1");
     }
 
+    /** Returns the name of a notice's English twin, or else the other name. */
+    public String inEnglish(String name, String otherwise) {
+        return wording.containsKey("english-" + name) ? "english-" + name : otherwise;
+    }
+
+    /** Returns the lines of a notice that have two or more cells between slashes. */
+    public List<List<String>> rows(String name) {
+        return render(name, Map.of())
+                .lines()
+                .map(line -> Stream.of(line.split("/"))
+                        .map(String::strip)
+                        .filter(cell -> !cell.isEmpty())
+                        .toList())
+                .filter(cells -> cells.size() > 1)
+                .toList();
+    }
+
     /** Returns the named text as a part of a reply. */
     public ReplyPart part(ReplyPart.Kind kind, String name, Map<String, String> values) {
         Template template = Objects.requireNonNull(find(name, values), () -> "There is no notice \"" + name + "\"");

@@ -55,6 +55,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines, Map<String, 
      * @param spreads keywords of problems that affect a whole compound, such as 停电; any other report concerns one place
      * @param subjects the things that such a report may be about
      * @param about keywords with which residents later refer to such a report: 灯, 照明
+     * @param englishExamples the sentences by which an English report gets this category
      */
     public record Head(
             String file,
@@ -71,10 +72,12 @@ public record Script(Head head, List<Step> steps, List<Line> lines, Map<String, 
             @Nullable Boolean statedConfidential,
             List<String> spreads,
             Subjects subjects,
-            List<String> about) {
+            List<String> about,
+            List<String> englishExamples) {
         public Head {
             spreads = List.copyOf(spreads);
             about = List.copyOf(about);
+            englishExamples = List.copyOf(englishExamples);
             starts = Set.copyOf(starts);
             events = Set.copyOf(events);
             examples = List.copyOf(examples);

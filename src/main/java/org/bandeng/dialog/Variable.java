@@ -107,6 +107,11 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         register("on: work", "said", ValueType.TEXT, 300, "编号后面说的话，没说就是空的");
         register("on: work", "picture", ValueType.TEXT, 12, "发来的照片，没发就是空的");
         register("on: work", "reasons", ValueType.TEXT, 400, "办不了时可以选的原因（routing.yaml 的 reasons），一行一条，前面有数字");
+        registerEnum(
+                "on: english",
+                "english.step",
+                "greeting thanks report alarm update note picture status person rating remark reopen",
+                "写英文的居民做了什么（工单已经开好、改好）：greeting 打招呼、thanks 道谢、report 报事、alarm 报危险、update 补了地点或类别、note 补充、picture 照片、status 查进度、person 找人、rating 打分、remark 办结后的话、reopen 没修好");
         register("on: scanned", "home", ValueType.TEXT, 40, "二维码所在的楼道");
         register("on: called-off", "asking", ValueType.FLAG, 2, "紧急情况的对话还没谈完");
         register("on: voice", "inside", ValueType.FLAG, 2, "正在回答别的问题");

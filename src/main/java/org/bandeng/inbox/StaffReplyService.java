@@ -138,8 +138,12 @@ public class StaffReplyService {
                 residents
                         .handBack(resident)
                         .filter(wasWithStaff -> wasWithStaff)
-                        .flatMap(back -> outbox.put(OutgoingMessage.ofSystem(
-                                resident, "hand-back", dialogs.notices().render("hand-back", Map.of()))))
+                        .flatMap(back -> residents.find(resident))
+                        .flatMap(found -> outbox.put(OutgoingMessage.ofSystem(
+                                resident,
+                                "hand-back",
+                                dialogs.notices()
+                                        .render(found.writesEnglish() ? "english-hand-back" : "hand-back", Map.of()))))
                         .then());
     }
 

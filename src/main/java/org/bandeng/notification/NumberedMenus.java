@@ -38,7 +38,7 @@ public class NumberedMenus {
         if (menu.notice().isEmpty() || isNumbered(menu.text(), captions)) {
             return Mono.just(menu.asText(menu.text()));
         }
-        String text = isRating(captions) ? withTypedScore(menu.text()) : withNumbers(menu.text(), captions);
+        String text = isRating(menu.choices()) ? withTypedScore(menu.text()) : withNumbers(menu.text(), captions);
         return sql.execute("update delivery set numbered = true where message_id = $1", menu.messageId())
                 .thenReturn(menu.asText(text));
     }
@@ -91,7 +91,7 @@ public class NumberedMenus {
     private static Optional<Choice> choiceAt(int typed, String stored) {
         Map<String, String> choices = PendingMessage.choices(stored);
         // The best score is listed first.
-        int index = isRating(List.copyOf(choices.values())) ? choices.size() - typed : typed - 1;
+        int index = isRating(choices) ? choices.size() - typed : typed - 1;
         return index < 0
                 ? Optional.empty()
                 : choices.entrySet().stream()
@@ -100,8 +100,9 @@ public class NumberedMenus {
                         .map(each -> new Choice(each.getKey(), each.getValue()));
     }
 
-    private static boolean isRating(List<String> captions) {
-        return captions.containsAll(RatingParser.CAPTIONS.values());
+    private static boolean isRating(Map<String, String> choices) {
+        return choices.values().containsAll(RatingParser.CAPTIONS.values())
+                || choices.keySet().stream().anyMatch(id -> id.startsWith("rate:"));
     }
 
     private static boolean isNumbered(String text, List<String> captions) {

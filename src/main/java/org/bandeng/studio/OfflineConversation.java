@@ -34,6 +34,7 @@ import org.bandeng.conversation.handler.CommandHandlers;
 import org.bandeng.conversation.handler.CorrectionHandlers;
 import org.bandeng.conversation.handler.DialogHandlers;
 import org.bandeng.conversation.handler.EmergencyHandlers;
+import org.bandeng.conversation.handler.EnglishHandlers;
 import org.bandeng.conversation.handler.FollowUpHandlers;
 import org.bandeng.conversation.handler.GeneralHandlers;
 import org.bandeng.conversation.handler.QuestionHandlers;
@@ -70,6 +71,7 @@ final class OfflineConversation {
     private final OfficeSettings community;
     private SimulatedOffice office;
     private StoredConversation state = StoredConversation.EMPTY;
+    private boolean writesEnglish;
 
     OfflineConversation(DialogRelease release, PlaceDirectory directory, String community) {
         this.release = release;
@@ -125,6 +127,7 @@ final class OfflineConversation {
                 new AnswerLookup(
                         office.documents(), actions(around), sender -> Mono.empty(), community, clock(around)));
         return keep(planner.plan(context, text, tap, false)
+                .doOnNext(plan -> writesEnglish = plan.writesEnglishAfter(context))
                 .flatMap(plan -> executor(around, features, outages).execute(plan, context)));
     }
 
@@ -162,7 +165,8 @@ final class OfflineConversation {
 
     private MessageContext context(String text, Surroundings around) {
         return new MessageContext(
-                new Resident(new ResidentId(0), new OpenId("simulated"), "", true, null, "", null, false),
+                new Resident(
+                        new ResidentId(0), new OpenId("simulated"), "", true, null, "", null, false, writesEnglish),
                 state,
                 new InboundMessage.Content.Text(text, ""),
                 1,
@@ -202,6 +206,7 @@ final class OfflineConversation {
         return new CommandExecutor(
                 List.of(
                         new DialogHandlers(dialogs),
+                        new EnglishHandlers(dialogs, actions),
                         new FollowUpHandlers(dialogs, actions, (category, topic, context) -> "", community),
                         new EmergencyHandlers(dialogs, actions, clock(around)),
                         new GeneralHandlers(dialogs, actions, clock(around)),

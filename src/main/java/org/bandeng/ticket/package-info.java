@@ -18,6 +18,7 @@
             "dialog",
             "interpreter",
             "interpreter :: command",
+            "interpreter :: english",
             "nlu",
             "nlu :: danger",
             "nlu :: place",

@@ -28,7 +28,8 @@ class OpenIdTest {
 
     @Test
     void aLoggedResidentDoesNotShowTheId() {
-        Resident resident = new Resident(new ResidentId(1), new OpenId(REAL), "gh_1", true, null, "", null, false);
+        Resident resident =
+                new Resident(new ResidentId(1), new OpenId(REAL), "gh_1", true, null, "", null, false, false);
 
         assertThat(resident.toString()).doesNotContain(REAL);
     }

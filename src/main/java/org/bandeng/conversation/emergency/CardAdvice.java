@@ -40,6 +40,12 @@ public record CardAdvice(String opening, List<String> further, String reminder, 
                 .advise(now.hazard() == before.hazard() ? line : Line.FIRST_ADVICE);
     }
 
+    /** Returns the number to call and one safe line in English, for a hazard's code. */
+    public static String englishLine(NotificationTexts notices, String hazard) {
+        return notices.render(
+                notices.inEnglish("danger-" + hazard, "english-danger-general"), Map.of("phone", helpline(notices)));
+    }
+
     public static String numberToCall(DialogRelease release, Triage triage) {
         return new CardText(helpline(release.notices()), false)
                 .add(EmergencyCards.of(release).card(triage.hazard()).call());

@@ -58,6 +58,9 @@ public class CommandExecutor {
 
     /** Carries out the plan. Any text ends an open confirmation. */
     public Mono<TurnResult> execute(Plan plan, MessageContext given) {
+        if (plan.english()) {
+            return executeInEnglish(plan, given);
+        }
         Situation.Emergency open = plan.situation().emergency();
         StoredConversation before =
                 open == null ? given.before() : given.before().about(open.ticket(), clock.instant());
@@ -80,6 +83,20 @@ public class CommandExecutor {
                 .switchIfEmpty(Mono.defer(() -> dialogs.runEvent("not-understood", context)
                         .flatMap(result -> withinLimit(result, Decision.of(), plan.situation(), context))
                         .map(cards::applyTo)));
+    }
+
+    /** The cards and rewordings are Chinese. So is an open question, which ends here: the plan has taken over its report. */
+    private Mono<TurnResult> executeInEnglish(Plan plan, MessageContext given) {
+        StoredConversation before = (given.isInDialog() ? given.before().withoutTop() : given.before())
+                .withConfirmation(null)
+                .withSubject(null)
+                .withAsked(List.of());
+        MessageContext context = given.with(before)
+                .withUnderstood(new MessageContext.Understood(plan.text(), List.of(), Map.of()).withEnglish(true));
+        return Flux.fromIterable(plan.decisions())
+                .concatMap(decision -> inOrder(decision.commands(), TurnResult.silent(before), context)
+                        .map(result -> result.withInterpretation(StoredInterpretation.of(plan, decision))))
+                .next();
     }
 
     /** Commands act beside a story, and take no words out of it. */

@@ -106,14 +106,17 @@ public class GeneralHandlers implements CommandHandlers {
     }
 
     private Mono<TurnResult> passOn(GeneralCommand.PassOn command, MessageContext context) {
-        boolean noted = command.equals(GeneralCommand.PassOn.BESIDE_NOTE);
+        boolean noted = command.isBesideNote();
         if (noted && context.resident().isWithStaff() && context.before().passedOnAt() != null) {
             // Earlier words still wait, and staff need no second alert.
             return Mono.empty();
         }
         ReplyPart reply = context.release()
                 .notices()
-                .part(noted ? ReplyPart.Kind.ADVICE : ReplyPart.Kind.ANSWER, command.notice(), Map.of());
+                .part(
+                        noted || context.understood().english() ? ReplyPart.Kind.ADVICE : ReplyPart.Kind.ANSWER,
+                        command.notice(),
+                        Map.of());
         return actions.execute(new DialogAction.HandOver(), context)
                 .then(Mono.defer(
                         () -> dialogs.say(context.with(context.before().withPassedOnAt(clock.instant())), reply)));

@@ -24,9 +24,11 @@ import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Variables;
 import org.bandeng.interpreter.MessageReader;
+import org.bandeng.nlu.PlainText;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.AdviceTopics;
 import org.bandeng.nlu.danger.EmergencyDetector;
+import org.bandeng.nlu.danger.EnglishSigns;
 import org.bandeng.nlu.danger.Triage;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.notification.staff.GroupRobot;
@@ -100,6 +102,10 @@ public class OutageAlarm {
             alertGroup("robot-outage", words);
         } else if (!words.isBlank() && forwarded.getIfPresent(message.openId()) != null) {
             alertGroup("robot-outage-more", words);
+        }
+        if (PlainText.isForeign(words) && EnglishSigns.in(words).isPresent()) {
+            return Optional.of(
+                    CardAdvice.englishLine(dialogs.notices(), now.hazard().code()));
         }
         CardAdvice.Line line = known == null ? CardAdvice.Line.FIRST_ADVICE : CardAdvice.Line.STANDING;
         String advice = String.join(

@@ -139,13 +139,21 @@ final class EnvironmentModel {
                                 "ticket-question",
                                 "emergency-reply",
                                 "called-off",
+                                "english",
                                 "work")
                         .contains(event);
         boolean reply = event.equals("which-ticket") && variable.name().equals("reply");
         boolean danger = event.equals("emergency-reply") && variable.from().equals("on: emergency");
         boolean home = event.equals("subscribe") && variable.name().equals("home");
         boolean bench = variable.from().equals("on: bench") && FormerVariables.EVENTS.contains(event);
-        return bench || ticket || reply || danger || home || variable.from().equals("on: " + event);
+        boolean rating = event.equals("english") && List.of("low", "reopened").contains(variable.name());
+        return bench
+                || rating
+                || ticket
+                || reply
+                || danger
+                || home
+                || variable.from().equals("on: " + event);
     }
 
     /** Returns the possible outcomes of an action. */

@@ -93,7 +93,8 @@ final class ScriptReader {
                 top.has("confidential") ? top.flag("confidential") : null,
                 FormerSyntax.spreads(top.texts("spreads")),
                 Subjects.of(top.texts("subjects")),
-                top.texts("about"));
+                top.texts("about"),
+                top.texts("english examples"));
         return new Script(head, compiler.steps(), compiler.lines());
     }
 

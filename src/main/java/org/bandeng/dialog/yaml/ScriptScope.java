@@ -27,8 +27,15 @@ final class ScriptScope {
     private static final String NAME = "[a-z][a-z0-9_]{0,30}";
 
     /** Events that come with a ticket. */
-    private static final Set<String> ABOUT_A_TICKET =
-            Set.of("follow-up", "survey", "ticket-number", "ticket-question", "emergency-reply", "called-off", "work");
+    private static final Set<String> ABOUT_A_TICKET = Set.of(
+            "follow-up",
+            "survey",
+            "ticket-number",
+            "ticket-question",
+            "emergency-reply",
+            "called-off",
+            "english",
+            "work");
 
     /** Matches a variable compared with a string literal, in either order. */
     private static final Pattern COMPARED = Pattern.compile(
@@ -48,6 +55,10 @@ final class ScriptScope {
      */
     ScriptScope(@Nullable Set<String> events) {
         this.events = events;
+        if (events != null && events.contains("english")) {
+            // The program has taken these steps before that script begins.
+            variableSources.addAll(Set.of("rate", "ticket: reopen"));
+        }
     }
 
     /** Makes the variables known that a step gives, by the name in {@link Variable#from()}. */

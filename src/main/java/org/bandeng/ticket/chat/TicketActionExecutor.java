@@ -24,7 +24,6 @@ import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Confidentiality;
@@ -358,11 +357,12 @@ class TicketActionExecutor implements DialogActionExecutor {
 
     /** Returns the ticket's script variables. */
     Map<String, String> scriptVariables(Ticket ticket, MessageContext context) {
-        return formatter
-                .forResidents()
-                .scriptVariables(
-                        ticket.asSeenBy(context.resident().id(), context.directory()),
-                        context.release().notices());
+        Ticket seen = ticket.asSeenBy(context.resident().id(), context.directory());
+        Map<String, String> values =
+                formatter.forResidents().scriptVariables(seen, context.release().notices());
+        return context.understood().english()
+                ? formatter.inEnglish(context.directory()).translate(values, seen)
+                : values;
     }
 
     private Mono<Map<String, String>> similar(DialogAction.FindSimilar similar, MessageContext context) {
@@ -554,11 +554,13 @@ class TicketActionExecutor implements DialogActionExecutor {
         return tickets.reportedOrFollowedBy(context.resident().id(), TICKETS_SHOWN)
                 .map(ticket -> ticket.asSeenBy(context.resident().id(), context.directory()))
                 .collectList()
-                .map(found -> outcome(found, context.release().notices()));
+                .map(found -> outcome(found, context));
     }
 
-    private Input.Outcome outcome(List<Ticket> found, NotificationTexts texts) {
-        List<Candidate> offered = formatter.forResidents().candidates(found, texts);
+    private Input.Outcome outcome(List<Ticket> found, MessageContext context) {
+        List<Candidate> offered = context.understood().english()
+                ? formatter.inEnglish(context.directory()).candidates(found)
+                : formatter.forResidents().candidates(found, context.release().notices());
         long open = found.stream().filter(ticket -> ticket.status().isOpen()).count();
         Map<String, String> values = Map.of(
                 "tickets.count", String.valueOf(found.size()),

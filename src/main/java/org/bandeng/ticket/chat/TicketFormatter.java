@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import lombok.AccessLevel;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Variable;
@@ -59,12 +60,16 @@ public class TicketFormatter {
         return new TicketFormatter(dialogs, clock, true);
     }
 
+    public EnglishTicketFormatter inEnglish(PlaceDirectory directory) {
+        return new EnglishTicketFormatter(dialogs.notices(), directory, clock.getZone());
+    }
+
     /** Returns the status text, such as 已派单, or the resolution of a closed ticket. */
     public static String status(Ticket ticket, NotificationTexts texts) {
         return texts.render("status-" + statusCode(ticket), Map.of());
     }
 
-    private static String statusCode(Ticket ticket) {
+    static String statusCode(Ticket ticket) {
         Resolution resolution = ticket.outcome();
         return ticket.status() == TicketStatus.CLOSED && resolution != null
                 ? resolution.code()

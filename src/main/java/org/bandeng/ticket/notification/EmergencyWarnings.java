@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Resident;
-import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.emergency.CardAdvice;
@@ -88,7 +87,7 @@ class EmergencyWarnings implements TicketListener {
                 .concatMap(residents::find)
                 .filter(resident -> !resident.openId().isCaller())
                 .concatMap(resident -> standingLine(resident, ticket)
-                        .flatMap(line -> outbox.put(message(resident.id(), ticket, notice, line))))
+                        .flatMap(line -> outbox.put(message(resident, ticket, notice, line))))
                 .then();
     }
 
@@ -96,13 +95,16 @@ class EmergencyWarnings implements TicketListener {
     private Mono<String> standingLine(Resident resident, Ticket ticket) {
         return (resident.id().equals(ticket.resident()) ? triages.of(ticket.number()) : Mono.<Triage>empty())
                 .defaultIfEmpty(Triage.NONE)
-                .map(triage -> CardAdvice.standingLine(dialogs.release(), triage));
+                .map(triage -> resident.writesEnglish()
+                        ? CardAdvice.englishLine(
+                                dialogs.notices(), triage.hazard().code())
+                        : CardAdvice.standingLine(dialogs.release(), triage));
     }
 
-    private OutgoingMessage message(ResidentId resident, Ticket ticket, String notice, String line) {
+    private OutgoingMessage message(Resident resident, Ticket ticket, String notice, String line) {
         Map<String, String> facts = formatter.notificationVariables(ticket);
         // The reporter's own words for the place are not for neighbours who follow the ticket.
-        if (!resident.equals(ticket.resident())) {
+        if (!resident.id().equals(ticket.resident())) {
             facts.put("ticket.place", "");
         }
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
@@ -110,13 +112,22 @@ class EmergencyWarnings implements TicketListener {
         OutgoingMessage.Options options = new OutgoingMessage.Options(
                 notice, facts, Map.of(), null, ticket.id().value(), null, null, false, false);
         return new OutgoingMessage(
-                resident,
+                resident.id(),
                 OutgoingMessage.Author.SYSTEM,
                 null,
-                withCard(dialogs.notices().render(notice, facts), line),
+                resident.writesEnglish()
+                        ? line + "\n" + inEnglish(ticket)
+                        : withCard(dialogs.notices().render(notice, facts), line),
                 options,
                 Duration.ZERO,
                 Priority.URGENT);
+    }
+
+    private String inEnglish(Ticket ticket) {
+        return dialogs.notices()
+                .renderFilledLines(
+                        "english-emergency-unaccepted",
+                        Map.of("ticket.number", ticket.number().toString(), "phone", office.nightPhone()));
     }
 
     /** Only the sentence with the three numbers gives way, so whatever an office has written stays. */

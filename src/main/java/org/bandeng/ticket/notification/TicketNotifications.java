@@ -2,11 +2,13 @@ package org.bandeng.ticket.notification;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
@@ -143,17 +145,29 @@ class TicketNotifications {
                                         : event.actor().staff())
                         .flatMap(who -> name(who, ticket))
                         .defaultIfEmpty(ticket.office()))
-                .flatMapMany(name -> weChatOf(event.actor().staff()).flatMapMany(actor -> reporters(
-                                ticket, event, notice)
-                        .filter(resident -> chosen.test(resident) && !resident.equals(actor.orElse(null)))
-                        .flatMap(residents::find)
-                        .filter(resident -> !resident.isErased() && shouldNotify(resident, notice))
-                        .concatMap(resident -> places.directory()
-                                .map(directory -> message(
-                                        ticket.asSeenBy(resident.id(), directory), event, notice, name, resident))
-                                .flatMap(message ->
-                                        outbox.put(isRoutine(notice, event) ? message.keepingReserve() : message)))))
+                .flatMapMany(
+                        name -> weChatOf(event.actor().staff()).flatMapMany(actor -> reporters(ticket, event, notice)
+                                .filter(resident -> chosen.test(resident) && !resident.equals(actor.orElse(null)))
+                                .flatMap(residents::find)
+                                .filter(resident -> !resident.isErased()
+                                        && shouldNotify(resident, notice)
+                                        && !isInEnglishReply(event, resident))
+                                .concatMap(resident -> places.directory()
+                                        .map(directory -> message(
+                                                ticket.asSeenBy(resident.id(), directory),
+                                                event,
+                                                notice,
+                                                name,
+                                                resident,
+                                                directory))
+                                        .flatMap(message -> outbox.put(
+                                                isRoutine(notice, event) ? message.keepingReserve() : message)))))
                 .then();
+    }
+
+    /** The English reply to a new place has the new deadline. */
+    private static boolean isInEnglishReply(TicketEvent event, Resident resident) {
+        return resident.writesEnglish() && event.action() == TicketAction.RELOCATE && isOwnAction(event, resident.id());
     }
 
     /** These leave the last of WeChat's five messages for the acceptance or the result. */
@@ -210,15 +224,22 @@ class TicketNotifications {
     }
 
     private OutgoingMessage message(
-            Ticket ticket, TicketEvent event, String notice, String staffName, Resident resident) {
+            Ticket ticket,
+            TicketEvent event,
+            String notice,
+            String staffName,
+            Resident resident,
+            PlaceDirectory directory) {
         Map<String, String> facts = variables(ticket, event, notice, staffName, resident);
         boolean asks = WITH_SURVEY.contains(notice) && !resident.openId().isCaller();
         return OutgoingMessage.ofEvent(
                 resident.id(),
                 notice,
                 facts,
-                text(wording(notice, event), facts, asks),
-                asks ? ratingChoices(ticket) : Map.of(),
+                resident.writesEnglish()
+                        ? englishText(notice, formatter.inEnglish(directory).translate(facts, ticket), asks)
+                        : text(wording(notice, event), facts, asks),
+                asks ? ratingChoices(ticket, resident) : Map.of(),
                 ticket.id().value(),
                 event.version(),
                 resident.openId().isCaller());
@@ -251,10 +272,26 @@ class TicketNotifications {
         return facts.containsKey("page") ? said + "\n" + texts.render("page", facts) : said;
     }
 
-    private static Map<String, String> ratingChoices(Ticket ticket) {
+    /** A note shows only where the Chinese notice has it, and where it is a colleague's words and not the status again. */
+    private String englishText(String notice, Map<String, String> facts, boolean asks) {
+        NotificationTexts texts = dialogs.notices();
+        String note = facts.getOrDefault("note", "");
+        if (!texts.render(notice, facts).contains(note) || note.startsWith(facts.get("ticket.status") + "（")) {
+            facts.remove("note");
+        }
+        return texts.renderFilledLines(texts.inEnglish(notice, "english-update"), facts)
+                + (asks ? "\n" + texts.render("english-survey", facts) : "");
+    }
+
+    private Map<String, String> ratingChoices(Ticket ticket, Resident resident) {
+        List<String> english = dialogs.notices().words("english-rating").words();
         Map<String, String> choices = new LinkedHashMap<>();
         for (int score = 5; score >= 1; score--) {
-            choices.put("rate:%s:%d".formatted(ticket.number(), score), RatingParser.CAPTIONS.get(score));
+            choices.put(
+                    "rate:%s:%d".formatted(ticket.number(), score),
+                    resident.writesEnglish() && score <= english.size()
+                            ? english.get(score - 1)
+                            : RatingParser.CAPTIONS.get(score));
         }
         return choices;
     }

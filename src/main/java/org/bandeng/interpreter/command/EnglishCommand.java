@@ -1,0 +1,59 @@
+package org.bandeng.interpreter.command;
+
+import java.util.Locale;
+import lombok.With;
+import org.bandeng.dialog.Input;
+
+/**
+ * A step of the main loop in English.
+ *
+ * @param ticket the number of the ticket that gets the words; empty if there is none yet
+ * @param words with the place, the category and the priority that the ticket is to get, if any
+ * @param hazard the code of the danger whose line opens the reply; empty if there is none
+ * @param score 1 to 5 for a rating
+ */
+public record EnglishCommand(
+        Kind kind,
+        String ticket,
+        Input.Words words,
+        @With String hazard,
+        @With int score) implements Command {
+
+    public EnglishCommand(Kind kind, String ticket, Input.Words words) {
+        this(kind, ticket, words, "", 0);
+    }
+
+    /** What the sender does. */
+    public enum Kind {
+        GREETING(Verb.START),
+        THANKS(Verb.START),
+        REPORT(Verb.START),
+        ALARM(Verb.RAISE_ALARM),
+        /** Supplies or corrects the place or the category. */
+        UPDATE(Verb.ADD_DETAIL),
+        NOTE(Verb.COMMENT),
+        PICTURE(Verb.COMMENT),
+        STATUS(Verb.SHOW_STATUS),
+        PERSON(Verb.REQUEST_PERSON),
+        RATING(Verb.RATE),
+        /** Comments on finished work. */
+        REMARK(Verb.COMMENT),
+        REOPEN(Verb.NOT_FIXED);
+
+        private final Verb verb;
+
+        Kind(Verb verb) {
+            this.verb = verb;
+        }
+
+        /** Returns what staff see beside the message. */
+        public Verb verb() {
+            return verb;
+        }
+
+        /** Returns the value of the variable {@code english.step}. */
+        public String code() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package org.bandeng.studio;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.bandeng.interpreter.ForcedReadings.RELEASE;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bandeng.dialog.DialogAction;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EnglishReportsTest {
+
+    private final ForcedConversation talk = new ForcedConversation(RELEASE, Map.of());
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            the light in building 3 is broken | lighting | 幸福里3号楼
+            No hot water in building 3, unit 2, room 501 | water-power-gas-heating | 幸福里3号楼2单元501
+            toilet clogged 5-1-302 | water-power-gas-heating | 幸福里5号楼1单元302
+            The lift in Block Six, entrance 2 shakes | elevator | 幸福里6号楼2单元
+            in 2 building 3 unit the elevator is slow | elevator | 幸福里2号楼3单元
+            The charger in the underground parking is dead | ev-charging | 幸福里地下车库
+            I live in building 2, unit 1 and a van is parked at the east gate | parking | 幸福里东门
+            Rubbish next to the lift, bldg 4, third floor | other | 幸福里4号楼3层
+            The lamp at 幸福里7号楼1单元 is flickering all the time | lighting | 幸福里7号楼1单元
+            The lamp in building 99 is out | lighting | 99号楼
+            """)
+    void findsCategoryAndPlace(String words, String category, String place) {
+        talk.say(words);
+
+        assertThat(talk.opened())
+                .extracting(
+                        DialogAction.OpenTicket::category,
+                        DialogAction.OpenTicket::placeText,
+                        DialogAction.OpenTicket::summary)
+                .containsExactly(tuple(category, place, words));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            It is next to the lift | AddToTicket
+            It has been broken for a week | AddToTicket
+            sorry, building 5 | AddToTicket LocateTicket
+            I live in building 5 | AddToTicket HandOver
+            The lamp in building 5 is broken | OpenTicket
+            My tap is leaking | OpenTicket
+            Any news on the light? | AddToTicket FindTickets
+            1013 | FindTickets
+            please cancel it | AddToTicket HandOver
+            """)
+    void laterWordsStayUnlessTheyReportMore(String words, String actions) {
+        talk.say("The light in building 3, unit 2 is broken");
+        talk.say(words);
+
+        assertThat(talk.done.stream()
+                        .filter(action -> !(action instanceof DialogAction.FindTicket))
+                        .map(action -> action.getClass().getSimpleName())
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(actions);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ok",
+                "OK thanks",
+                "thank you very much",
+                "LED light",
+                "Tesla Model Y",
+                "wo jia mei you shui",
+                "[Smile]"
+            })
+    void aChineseWriterStaysChinese(String words) {
+        talk.say("3号楼2单元楼道灯坏了");
+
+        assertThat(talk.say(words).reply()).containsPattern("^\\p{IsHan}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"着火了", "please come here very quickly 着火了", "zhaohuo le"})
+    void chineseDangerCountsForEnglishWriters(String words) {
+        talk.say("The light in building 3, unit 2 is broken");
+
+        assertThat(talk.say(words).reply()).contains("打 119");
+    }
+}

@@ -5,6 +5,9 @@ english-update: |-
   Ticket {ticket.number} ({title}) {text}.
   Note: {note}
 english-accepted: Ticket {ticket.number} ({title}) has been accepted by {staff.name}. It should be done by {due}.
+english-escalated: Sorry, ticket {ticket.number} ({title}) is late. It has gone to a higher office, which should accept it by {due}.
+english-still-unaccepted: Sorry, nobody has accepted ticket {ticket.number} ({title}) yet. We keep asking.
+english-still-unresolved: Sorry, ticket {ticket.number} ({title}) is overdue. We keep asking.
 english-staff-message: "{staff.name} writes about ticket {ticket.number}: {note}"
 english-waiting-resident: "Ticket {ticket.number} ({title}) is waiting for your reply: {note}"
 english-explained: "We are sorry, ticket {ticket.number} ({title}) ends without a repair. The reason: {note}"
@@ -57,6 +60,8 @@ english-places: |-
 
 # 报了危险以后每条回话的第一句，是模型照 emergency-cards.yaml 写的，没有医生、消防员看过。{phone} 是心理援助热线。
 english-danger-general: "Call now: 119 (fire), 120 (ambulance) or 110 (police). Get to a safe place and take no risks."
+# 只写了 SOS 的人也许不懂英文。
+english-danger-unsure: 有危险马上打电话：急救 120，火警 119，报警 110。请告诉我在哪里、怎么了。
 english-danger-fire: Call 119 now. Get out and stay out, do not use the lift, and put no water on oil or electrics. If smoke blocks the way, shut the door and call from a window.
 english-danger-gas: Get everybody outside, then call 119 from there. Do not touch any switch, light a flame or go back in.
 english-danger-carbon-monoxide: Get everybody into the open air and call 120 now. Do not go back in.
@@ -92,12 +97,13 @@ english-staff-words: person/human/staff/agent/operator/manager/talk/connect/cont
 english-not-fixed-words: not fixed/isn't fixed/wasn't fixed/not been fixed/not repaired/not solved/not resolved/still broken/still not/still no/still doesn't/still does not/still isn't/still dark/still out/still off/still leaking/still leaks/still dripping/still flickering/still there/still blocked/broken again/broke again/leaking again/out again/not working again/stopped working again/nobody came/no one came
 english-score-words: out of 5/I'd give/I give/I rate/stars/star/points/score/rating/it/you/a
 english-praise-words: thanks/thank you/great/good/perfect/excellent/quick/fast/works/fixed/friendly
+english-contrast-words: but/however/though/although/except/still
 # 说有东西坏了。
 english-fault-words: broken/broke/not working/isn't working/doesn't work/does not work/not work/don't work/won't/stopped/out of order/out of service/is out/are out/leak/leaks/leaking/dripping/blocked/blocking/clogged/stuck/dead/damaged/flickering/overflowing/parked/no water/no hot water/no power/no light/no heating
 english-new-words: new problem/another problem/different problem/new issue/another issue/separate issue/different issue/new report/new ticket/another thing
-english-also-words: also/as well/same problem/same thing/same in/another/by the way
-english-correction-words: I meant/I mean/actually/correction/wrong building/wrong unit/wrong address/my mistake/typo/not building/not in building/not unit/not room/should be
-english-address-words: building/block/bldg/unit/room/flat/apartment/floor/east/west/south/north/gate/underground/garage/central/square/it's/it/is/in/at/the/no/not/sorry/oops
+english-also-words: also/broken too/out too/as well/same problem/same thing/same in/another/by the way
+english-correction-words: I meant/I mean/correction/wrong building/wrong unit/wrong address/my mistake/typo/not building/not in building/not unit/not room
+english-address-words: building/block/bldg/unit/room/flat/apartment/floor/east/west/south/north/gate/underground/garage/central/square/it's/it/is/in/at/the/no/not/sorry/oops/actually/should be
 english-time-words: today/tonight/yesterday/tomorrow/morning/afternoon/evening/days/week/weeks/last/ago/now/already/started/Monday/Tuesday/Wednesday/Thursday/Friday/Saturday/Sunday
 # 没说地点时，用登记的住址。
 english-home-words: my flat/my apartment/my home/my room/my kitchen/my bathroom/my toilet/my door/my building/our flat/our apartment/our kitchen/our bathroom/our building/at home

@@ -45,6 +45,9 @@ public final class NeighbourComplaint {
             "(?!楼下(?!的?" + ROOM + "|" + HOUSEHOLD + "))" + NEIGHBOUR + "(?!家?们?(?:[也都说]|正常|没事|反映|的灯))|(?<![我是住])" + ROOM
                     + "(?:" + HOUSEHOLD + "|室?(?:[把又总]|老是|天天|每天|在楼道))");
 
+    private static final Pattern ACCUSED_IN_ENGLISH =
+            Pattern.compile("(?i)neighbou?rs?\\b|next door|upstairs|(?:above|below) (?:me|us)\\b");
+
     private static final TextPattern SPEAKER_BEFORE = TextPattern.compile(
             "(?:[我俺]们?(?:家?[住是]|家)|本人|家住)(?:(?!" + NEIGHBOUR + "|投诉|举报)[^,。 ]|[, ](?=[0-9]+单元)){0,16}$");
     private static final Pattern SPEAKER_AFTER =
@@ -66,7 +69,10 @@ public final class NeighbourComplaint {
         boolean repair = (DEED.occursIn(text) ? LEAK : REPAIR).matcher(text).find();
         boolean complains = CATEGORIES.contains(category)
                 ? !repair || ANY_NEIGHBOUR.occursIn(text)
-                : !repair && !category.equals(UTILITIES) && ACCUSED.occursIn(text);
+                : !repair
+                        && !category.equals(UTILITIES)
+                        && (ACCUSED.occursIn(text)
+                                || ACCUSED_IN_ENGLISH.matcher(text).find());
         return complains ? Optional.of(new NeighbourComplaint(text)) : Optional.empty();
     }
 

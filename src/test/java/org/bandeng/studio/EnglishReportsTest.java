@@ -7,6 +7,7 @@ import static org.bandeng.interpreter.ForcedReadings.RELEASE;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bandeng.dialog.DialogAction;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,6 +15,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EnglishReportsTest {
 
     private final ForcedConversation talk = new ForcedConversation(RELEASE, Map.of());
+
+    @Test
+    void aSecondDangerAddsItsLine() {
+        talk.say("There is a fire in building 3, unit 2");
+
+        assertThat(talk.say("my father is not breathing").reply()).contains("Call 119", "Call 120", "chest");
+    }
+
+    @Test
+    void aDangerInUnknownWordsReachesAPerson() {
+        assertThat(talk.say("A worker touched the charger cable and cannot let go")
+                        .reply())
+                .contains("120 (ambulance)");
+        assertThat(talk.done).contains(new DialogAction.HandOver());
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
@@ -26,6 +42,7 @@ class EnglishReportsTest {
             I live in building 2, unit 1 and a van is parked at the east gate | parking | 幸福里东门
             Rubbish next to the lift, bldg 4, third floor | other | 幸福里4号楼3层
             The lamp at 幸福里7号楼1单元 is flickering all the time | lighting | 幸福里7号楼1单元
+            I live in 3-2-501 and my neighbour plays loud music | other | 幸福里3号楼2单元
             The lamp in building 99 is out | lighting | 99号楼
             """)
     void findsCategoryAndPlace(String words, String category, String place) {
@@ -46,6 +63,7 @@ class EnglishReportsTest {
             sorry, building 5 | AddToTicket LocateTicket
             I live in building 5 | AddToTicket HandOver
             The lamp in building 5 is broken | OpenTicket
+            The light at the east gate should be replaced | OpenTicket
             My tap is leaking | OpenTicket
             Any news on the light? | AddToTicket FindTickets
             1013 | FindTickets
@@ -69,6 +87,11 @@ class EnglishReportsTest {
                 "OK thanks",
                 "thank you very much",
                 "LED light",
+                "out of service",
+                "update",
+                "thank you for your work",
+                "电梯显示 out of service please wait",
+                "FIRE",
                 "Tesla Model Y",
                 "wo jia mei you shui",
                 "[Smile]"

@@ -46,10 +46,16 @@ public class EnglishHandlers implements CommandHandlers {
                         (known, outcome) -> known.putAll(outcome.values()))
                 .flatMap(known ->
                         dialogs.runTurn(context, new Input.Event("english", command.words(), known, List.of())))
-                .map(result -> command.hazard().isEmpty()
-                        ? result
-                        : result.with(ReplyPart.Kind.DANGER.of(
-                                CardAdvice.englishLine(context.release().notices(), command.hazard()))));
+                .map(result -> withAdvice(result, command, context));
+    }
+
+    private static TurnResult withAdvice(TurnResult result, EnglishCommand command, MessageContext context) {
+        TurnResult advised = result;
+        for (String hazard : command.hazards()) {
+            advised = advised.with(ReplyPart.Kind.DANGER.of(
+                    CardAdvice.englishLine(context.release().notices(), hazard)));
+        }
+        return advised;
     }
 
     /** Details become a part of the ticket's text, and other words only of its history. */

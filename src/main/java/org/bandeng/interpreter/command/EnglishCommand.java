@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.command;
 
+import java.util.List;
 import java.util.Locale;
 import lombok.With;
 import org.bandeng.dialog.Input;
@@ -9,18 +10,18 @@ import org.bandeng.dialog.Input;
  *
  * @param ticket the number of the ticket that gets the words; empty if there is none yet
  * @param words with the place, the category and the priority that the ticket is to get, if any
- * @param hazard the code of the danger whose line opens the reply; empty if there is none
+ * @param hazards the codes of the dangers whose lines open the reply
  * @param score 1 to 5 for a rating
  */
 public record EnglishCommand(
         Kind kind,
         String ticket,
         Input.Words words,
-        @With String hazard,
+        @With List<String> hazards,
         @With int score) implements Command {
 
     public EnglishCommand(Kind kind, String ticket, Input.Words words) {
-        this(kind, ticket, words, "", 0);
+        this(kind, ticket, words, List.of(), 0);
     }
 
     /** What the sender does. */

@@ -32,7 +32,8 @@ final class EnglishCategories {
     private static final Set<String> NEUTRAL =
             Set.of(EnglishText.of("""
             is are was were be been has have had it its i we you they there and but or so on for with from when since again still all not no
-            cant wont doesnt isnt does do work works working broken keeps building unit floor room someone somebody please out up""").words().toArray(String[]::new));
+            cant wont doesnt isnt does do work works working broken keeps building unit floor room someone somebody please
+            out up down off under over after across through into too two only""").words().toArray(String[]::new));
 
     /** These hold the word of a category in another sense. */
     private static final Pattern MISLEADING = Pattern.compile(

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.bandeng.chinese.EnglishText;
 import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Scripts;
@@ -31,13 +32,20 @@ record EnglishMessage(
 
     static EnglishMessage of(Message message, Situation situation) {
         String written = PlainText.withoutCodes(message.written());
+        String address = new EnglishPlaces(situation.texts(), message.reader().directory()).toChinese(written);
+        Optional<String> category = EnglishCategories.of(written, situation.scripts());
+        Optional<Hazard> hazard = EnglishSigns.in(written);
+        // The room may be the complainant's own, and a knock at that door would give them away.
+        boolean complains = hazard.isEmpty()
+                && !situation.isInDanger()
+                && NeighbourComplaint.in(category.orElse(""), written).isPresent();
         return new EnglishMessage(
                 message,
                 situation.texts(),
                 EnglishText.of(written),
-                new EnglishPlaces(situation.texts(), message.reader().directory()).toChinese(written),
-                EnglishCategories.of(written, situation.scripts()),
-                EnglishSigns.in(written));
+                complains ? address.replaceFirst("[0-9]+室$", "") : address,
+                category,
+                hazard);
     }
 
     /** Returns whether it has a phrase of the notice {@code english-LIST-words}. */

@@ -46,6 +46,9 @@ public final class EnglishRules {
         if (!(command instanceof EnglishCommand step)) {
             return List.of(command);
         }
+        if (step.kind() == Kind.ALARM && step.ticket().isEmpty() && !message.isForeign()) {
+            return List.of(step, new GeneralCommand.Inform("english-danger-unsure"));
+        }
         if (said.asksForPerson() && step.kind() != Kind.PERSON) {
             return List.of(withAdvice(step), new EnglishCommand(Kind.PERSON, "", words()));
         }
@@ -97,21 +100,28 @@ public final class EnglishRules {
                         ticket -> EnglishSigns.in(ticket.words() + " . " + message.written()))
                 .filter(Hazard.LIFT::equals);
         return together.or(said::hazard).map(hazard -> {
-            if (alarm().isPresent()) {
+            if (alarm().filter(open -> !isElsewhere(open) || corrects(open)).isPresent()) {
                 return addition(alarm().get());
             }
             Input.Words words = together.isPresent() && !said.place().named()
                     ? earlier.orElseThrow().locate(words())
                     : report(true);
-            return new EnglishCommand(Kind.ALARM, "", words).withHazard(hazard.code());
+            return new EnglishCommand(Kind.ALARM, "", words).withHazards(List.of(hazard.code()));
         });
     }
 
     private Optional<Command> rating() {
         if (!message.tap().isEmpty()) {
             String[] tap = message.tap().split(":", -1);
+            boolean awaited = situation
+                    .ticket(tap[1])
+                    .filter(ticket -> ticket.surveyed() != null || ticket.rated())
+                    .isPresent();
             return Optional.of(
-                    new EnglishCommand(Kind.RATING, tap[1], Input.Words.of("")).withScore(Integer.parseInt(tap[2])));
+                    awaited
+                            ? new EnglishCommand(Kind.RATING, tap[1], Input.Words.of(""))
+                                    .withScore(Integer.parseInt(tap[2]))
+                            : GeneralCommand.PassOn.IN_ENGLISH);
         }
         int score = said.score();
         boolean bare = said.without("rating").words().size() <= 1;
@@ -129,10 +139,15 @@ public final class EnglishRules {
     private Optional<Command> newMatter() {
         boolean problem = said.category().isPresent()
                 && (said.has("fault") || said.place().named() || !(said.has("status") || said.asksForPerson()));
-        boolean isNew = situation.hasDraft()
+        boolean isNew = (situation.hasDraft()
+                        && !(isFromMenu() && said.isOnly("status", "person", "staff", "opening", "courtesy")))
                 || (said.has("new") && !said.isOnly("new", "opening", "courtesy"))
                 || subject.map(ticket -> isOtherMatterThan(ticket, problem)).orElse(problem);
         return isNew ? Optional.of(newReport()) : Optional.empty();
+    }
+
+    private boolean isFromMenu() {
+        return situation.scripts().startedBy(situation.opening()).isPresent();
     }
 
     private boolean isOtherMatterThan(KnownTicket ticket, boolean problem) {
@@ -145,7 +160,7 @@ public final class EnglishRules {
         if (ticket.isInTalk()) {
             return problem
                     && !isOfCategory(ticket)
-                    && !ticket.urgent()
+                    && (!ticket.urgent() || said.place().named())
                     && !isVague(ticket)
                     && (said.has("fault") || said.has("also"));
         }
@@ -231,8 +246,11 @@ public final class EnglishRules {
     /** The words that began a Chinese dialog, such as a tap on the menu, belong to the report. */
     private Input.Words report(boolean atHome) {
         HomeAddress home = message.reader().home();
-        PlaceMatch place = said.place().named() || home == null || !atHome
+        PlaceMatch named = said.place().named() || !situation.hasDraft()
                 ? said.place()
+                : message.words(situation.opening()).place();
+        PlaceMatch place = named.named() || home == null || !atHome
+                ? named
                 : new PlaceMatch(List.of(home.candidate()), true, true);
         return Input.Words.of(
                         (situation.hasDraft() ? message.unmasked(situation.opening()) + " " : "") + message.written())
@@ -262,7 +280,11 @@ public final class EnglishRules {
             case REPORT ->
                 unknown || step.words().today() || step.words().script().equals(OTHER);
             case NOTE -> unknown || subject.filter(this::goesOnWith).isEmpty();
-            case REMARK -> said.has("fault") || !said.has("praise");
+            case RATING, REMARK ->
+                said.has("fault")
+                        || said.has("contrast")
+                        || said.has("also")
+                        || (step.kind() == Kind.REMARK && !said.has("praise"));
             case UPDATE, STATUS, REOPEN -> unknown || step.words().today();
             default -> false;
         };
@@ -274,11 +296,17 @@ public final class EnglishRules {
                 && (isOfCategory(ticket) || (said.category().isEmpty() && !said.has("also")));
     }
 
-    /** Every reply during an emergency opens with its line. */
+    /** Every reply during an emergency opens with its line. A danger of another kind adds its own, because it needs other help. */
     private EnglishCommand withAdvice(EnglishCommand step) {
-        return alarm().map(open ->
-                        step.withHazard(message.after(open.triage()).hazard().code()))
-                .orElse(step);
+        if (alarm().isEmpty() || !step.hazards().isEmpty()) {
+            return step;
+        }
+        Hazard leading = message.after(alarm().get().triage()).hazard();
+        Optional<Hazard> further = said.hazard()
+                .filter(other -> other != Hazard.GENERAL && !other.kind().equals(leading.kind()));
+        return step.withHazards(Stream.concat(Stream.of(leading), further.stream())
+                .map(Hazard::code)
+                .toList());
     }
 
     private boolean corrects(KnownTicket ticket) {

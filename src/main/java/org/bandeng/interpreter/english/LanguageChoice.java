@@ -13,6 +13,10 @@ import org.bandeng.notification.ChatQuestion;
 public record LanguageChoice(Situation situation, Message message) {
 
     private static final int SHORTEST_SENTENCE = 3;
+
+    /** The words that a display or a sign usually has at most. */
+    private static final int LONGEST_LABEL = 5;
+
     private static final Pattern TWO_WORDS = Pattern.compile("[A-Za-z]{2} [A-Za-z]{2}");
     private static final Set<ChatQuestion.Type> FREE_TEXT =
             Set.of(ChatQuestion.Type.TEXT, ChatQuestion.Type.STATEMENTS, ChatQuestion.Type.DICTATION);
@@ -29,11 +33,7 @@ public record LanguageChoice(Situation situation, Message message) {
         }
         EnglishMessage said = EnglishMessage.of(message, situation);
         if (said.hazard().isPresent() && hasLatinWords()) {
-            return wroteEnglish
-                    || situation
-                            .openAlarm()
-                            .filter(alarm -> !PlainText.isForeign(alarm.words()))
-                            .isEmpty();
+            return wroteEnglish || !isChineseAlarm(said);
         }
         return !needsChinese(said) && (wroteEnglish ? staysEnglish(said) : turnsEnglish(said));
     }
@@ -55,7 +55,8 @@ public record LanguageChoice(Situation situation, Message message) {
     private boolean needsChinese(EnglishMessage said) {
         boolean plainEnglish = chineseCharacters(message.written()) == 0
                 && (said.has("common") || said.category().isPresent() || situation.isInDanger());
-        return situation.question(OpenQuestion.Source.CONFIRMATION).isPresent()
+        return (situation.question(OpenQuestion.Source.CONFIRMATION).isPresent()
+                        && said.category().isEmpty())
                 || (!plainEnglish && !message.alarm().isEmpty());
     }
 
@@ -65,27 +66,52 @@ public record LanguageChoice(Situation situation, Message message) {
                     && !AnswerPatterns.describesProblem(message.text())
                     && !situation.isTakingReport()
                     && situation.ownOpenTickets().stream()
-                            .anyMatch(ticket -> ticket.isInTalk() && ticket.placeId() == null);
+                            .anyMatch(ticket -> ticket.isInTalk()
+                                    && ticket.placeId() == null
+                                    && PlainText.isForeign(ticket.words()));
         }
         // A number may answer a question of the Chinese features.
         return message.isForeign() || situation.questions().stream().noneMatch(LanguageChoice::isJustAsked);
     }
 
     private boolean turnsEnglish(EnglishMessage said) {
-        if (situation.sender().staff() || situation.isInDanger() || said.isOnly("courtesy") || awaitsFreeText()) {
+        int words = said.without("courtesy").words().size();
+        if (situation.sender().staff()
+                || situation.isInDanger()
+                || words == 0
+                || awaitsFreeText()
+                || beginsInChinese()) {
             return false;
         }
-        if (said.has("status")
-                || said.asksForPerson()
-                || (said.has("common") && said.text().words().size() >= SHORTEST_SENTENCE)) {
-            return true;
+        boolean request = said.has("status") || said.asksForPerson();
+        if (isInChineseTalk()) {
+            return request ? words > 1 : said.has("common") && words > LONGEST_LABEL;
         }
-        return !isInChineseTalk()
-                && message.isForeign()
-                && (said.category().isPresent()
-                        || said.has("fault")
-                        || said.place().isOne()
-                        || said.isOnly("opening", "courtesy"));
+        return request || (message.isForeign() && hasEnglishWords(said));
+    }
+
+    private static boolean hasEnglishWords(EnglishMessage said) {
+        return (said.has("common") && said.text().words().size() >= SHORTEST_SENTENCE)
+                || said.category().isPresent()
+                || said.has("fault")
+                || (said.has("address") && said.place().isOne())
+                || said.isOnly("opening", "courtesy");
+    }
+
+    /** 电梯显示 out of service only quotes English. */
+    private boolean beginsInChinese() {
+        return !message.place().named() && message.text().codePoints().limit(1).anyMatch(Character::isIdeographic);
+    }
+
+    /** An alarm that has begun in Chinese goes on so, and a lift's display may say FIRE. */
+    private boolean isChineseAlarm(EnglishMessage said) {
+        return situation
+                        .openAlarm()
+                        .filter(alarm -> !PlainText.isForeign(alarm.words()))
+                        .isPresent()
+                || (said.text().words().size() == 1
+                        && isInChineseTalk()
+                        && !message.alarm().isEmpty());
     }
 
     /** A few Latin words in a Chinese report are what a display or a label says. A word of the menu shows no language. */

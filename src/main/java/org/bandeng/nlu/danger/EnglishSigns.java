@@ -12,6 +12,9 @@ import org.bandeng.nlu.PlainText;
 /** Finds the plain English words of danger that {@code understanding/danger-english.yaml} lists. */
 public final class EnglishSigns {
 
+    /** The characters before a sign that can deny it or put it in the past. */
+    private static final int LOOK_BACK = 60;
+
     private static final Pattern LATIN_WORD = Pattern.compile("[A-Za-z]{3}");
     private static final EnglishSigns SHIPPED =
             new EnglishSigns(WordFiles.read("understanding/danger-english.yaml", WordLists.class));
@@ -80,8 +83,9 @@ public final class EnglishSigns {
 
     private boolean isStated(MatchResult sign, String text) {
         int start = Math.max(text.lastIndexOf(',', sign.start()), text.lastIndexOf('.', sign.start())) + 1;
-        String before = text.substring(start, sign.start());
-        String clause = before + text.substring(sign.start()).split("[,.]| and (?=the )", 2)[0];
+        String before = text.substring(Math.max(start, sign.start() - LOOK_BACK), sign.start());
+        String clause = before.replaceFirst("^.* (?:and|but) ", "")
+                + text.substring(sign.start()).split("[,.]| and | but ", 2)[0];
         return !absent.matcher(before).find()
                 && (!past.matcher(clause).find() || present.matcher(clause).find());
     }

@@ -237,7 +237,10 @@ class TicketNotifications {
                 notice,
                 facts,
                 resident.writesEnglish()
-                        ? englishText(notice, formatter.inEnglish(directory).translate(facts, ticket), asks)
+                        ? englishText(
+                                wording(notice, event),
+                                formatter.inEnglish(directory).translate(facts, ticket),
+                                asks)
                         : text(wording(notice, event), facts, asks),
                 asks ? ratingChoices(ticket, resident) : Map.of(),
                 ticket.id().value(),

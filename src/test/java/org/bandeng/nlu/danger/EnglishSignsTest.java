@@ -24,6 +24,10 @@ class EnglishSignsTest {
             a man is beating his wife | VIOLENCE
             I want to kill myself | SELF_HARM
             a woman is about to jump | HEIGHT
+            I would like to report a fire | FIRE
+            could anyone help there is a gas leak | GAS
+            my father had surgery last week and is not breathing | CARDIAC_ARREST
+            my baby is burning up and having a seizure | ILLNESS
             SOS | GENERAL
             the fire door does not close |
             the emergency light is broken |

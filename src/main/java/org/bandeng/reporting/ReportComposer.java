@@ -101,7 +101,7 @@ final class ReportComposer {
         }
         List<String> leading = data.tickets().categories().stream()
                 .limit(LEADING_CATEGORIES)
-                .map(group -> words.own("counted", group.key(), group.summary().opened()))
+                .map(group -> words.own("counted", words.category(group.key()), group.summary().opened()))
                 .toList();
         if (!leading.isEmpty()) {
             sentences.add(words.own("lead.categories", String.join(words.own("between-items"), leading)));
@@ -140,7 +140,7 @@ final class ReportComposer {
     }
 
     private void categories() {
-        List<Breakdown.Group<String>> shown = data.tickets().categories();
+        List<Breakdown.Group<String>> shown = data.tickets().categories().stream().map(group -> new Breakdown.Group<>(words.category(group.key()), group.summary())).toList();
         if (shown.isEmpty()) {
             return;
         }
@@ -221,7 +221,7 @@ final class ReportComposer {
     private void repeated() {
         List<List<String>> rows = data.tickets().repeated().stream()
                 .map(group -> List.of(
-                        group.key().title(),
+                        words.category(group.key().title()),
                         group.key().place().fullName(),
                         String.valueOf(group.summary().opened()),
                         group.summary().open() == 0
@@ -315,7 +315,7 @@ final class ReportComposer {
                     words.own(
                             "case.title",
                             data.tickets().placeOf(ticket).orElseThrow().fullName(),
-                            ticket.title()),
+                            words.category(ticket.title())),
                     words.own(
                             ticket.mark() == null ? "case" : "case.rated",
                             words.time(

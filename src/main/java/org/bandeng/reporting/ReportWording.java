@@ -6,6 +6,7 @@ import java.time.temporal.TemporalAccessor;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.bandeng.ui.CategoryNames;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
@@ -24,6 +25,10 @@ record ReportWording(MessageSource messages, Locale locale) {
     /** Returns a text that the report shares with other pages. */
     String shared(String key, Object... values) {
         return messages.getMessage(key, Stream.of(values).map(String::valueOf).toArray(), locale);
+    }
+
+    String category(String title) {
+        return new CategoryNames(messages).of(title, locale);
     }
 
     /** Formats a time with the pattern that a text holds. */

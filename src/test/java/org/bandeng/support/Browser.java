@@ -117,6 +117,14 @@ public final class Browser implements AutoCloseable {
         return this;
     }
 
+    /** Makes this window ask for another language than Chinese, such as {@code en-US}. */
+    public Browser prefer(String language) {
+        driver.executeCdpCommand(
+                "Emulation.setUserAgentOverride",
+                Map.of("userAgent", script("return navigator.userAgent"), "acceptLanguage", language));
+        return this;
+    }
+
     /** Polls more often than the default of 500 ms, which would slow down the tests. */
     private WebDriverWait waiting() {
         Instant begin = Instant.now();
@@ -144,7 +152,7 @@ public final class Browser implements AutoCloseable {
     /** Sends a message from the simulated phone. */
     public void says(String words) {
         type("#text", words);
-        press("发送");
+        click(".phone-write > button");
         awaitWords("#chat", words);
     }
 

@@ -91,6 +91,7 @@ final class Chromium {
                 "--disable-component-update",
                 "--disable-sync",
                 "--no-first-run",
+                "--accept-lang=zh-CN",
                 // Fewer processes need less CPU.
                 "--in-process-gpu",
                 "--enable-features=NetworkServiceInProcess2",

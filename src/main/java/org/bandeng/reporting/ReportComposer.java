@@ -101,7 +101,8 @@ final class ReportComposer {
         }
         List<String> leading = data.tickets().categories().stream()
                 .limit(LEADING_CATEGORIES)
-                .map(group -> words.own("counted", words.category(group.key()), group.summary().opened()))
+                .map(group -> words.own(
+                        "counted", words.category(group.key()), group.summary().opened()))
                 .toList();
         if (!leading.isEmpty()) {
             sentences.add(words.own("lead.categories", String.join(words.own("between-items"), leading)));
@@ -140,7 +141,9 @@ final class ReportComposer {
     }
 
     private void categories() {
-        List<Breakdown.Group<String>> shown = data.tickets().categories().stream().map(group -> new Breakdown.Group<>(words.category(group.key()), group.summary())).toList();
+        List<Breakdown.Group<String>> shown = data.tickets().categories().stream()
+                .map(group -> new Breakdown.Group<>(words.category(group.key()), group.summary()))
+                .toList();
         if (shown.isEmpty()) {
             return;
         }

@@ -1,13 +1,16 @@
 /**
- * Simulates the WeChat platform and residents' phones while no official account is configured. It knows only WeChat's wire
+ * Simulates the WeChat platform and residents' phones while no official account is configured. The phones use WeChat's wire
  * format, so messages take the whole production path.
  */
 @ApplicationModule(
         allowedDependencies = {
             "account :: web",
             "chinese",
+            "community",
             "crypto",
             "data",
+            "setup",
+            "ticket",
             "wechat",
             "wechat :: rights",
             "wechat :: webhook",

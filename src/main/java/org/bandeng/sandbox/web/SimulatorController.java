@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.web.ChangedEvents;
 import org.bandeng.account.web.Uploads;
-import org.bandeng.crypto.RandomCodes;
 import org.bandeng.sandbox.Fault;
 import org.bandeng.sandbox.Faults;
 import org.bandeng.sandbox.Phone;
@@ -47,7 +46,7 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Simulates a resident's phone in the browser. Each browser is a different resident. */
+/** Simulates a phone in the browser. A cookie says which; each browser begins as a new resident. */
 @Controller
 @RequestMapping("/simulator")
 @Conditional(SandboxMode.class)
@@ -84,15 +83,9 @@ class SimulatorController {
     @GetMapping
     Mono<String> page(
             @CookieValue(name = COOKIE, defaultValue = "") String cookie, ServerWebExchange exchange, Model model) {
-        Phone phone =
-                phones.find(cookie).orElseGet(() -> phones.find(newOpenId()).orElseThrow());
-        exchange.getResponse()
-                .addCookie(ResponseCookie.from(COOKIE, phone.openId())
-                        .path("/")
-                        .maxAge(COOKIE_LIFE)
-                        .httpOnly(true)
-                        .sameSite("Lax")
-                        .build());
+        Phone phone = phones.find(cookie)
+                .orElseGet(() -> phones.find(Persona.RESIDENT.newOpenId()).orElseThrow());
+        remember(phone.openId(), exchange);
         if (phone.lines().isEmpty()) {
             startFollowing(phone);
         }
@@ -282,6 +275,19 @@ class SimulatorController {
         return CHAT_CHANGED;
     }
 
+    /** Makes this the phone that the browser shows, and the one that it returns to for the same persona. */
+    static void remember(String openId, ServerWebExchange exchange) {
+        for (String name : List.of(COOKIE, Persona.of(openId).cookieName())) {
+            exchange.getResponse()
+                    .addCookie(ResponseCookie.from(name, openId)
+                            .path("/")
+                            .maxAge(COOKIE_LIFE)
+                            .httpOnly(true)
+                            .sameSite("Lax")
+                            .build());
+        }
+    }
+
     private void startFollowing(Phone phone) {
         startFollowing(phone, "");
     }
@@ -309,6 +315,9 @@ class SimulatorController {
 
     private void show(Phone phone, Model model) {
         model.addAttribute("menu", rights.hasMenu() ? account.entries() : List.of());
+        model.addAttribute(
+                "personas", Stream.of(Persona.values()).map(Persona::code).toList());
+        model.addAttribute("persona", Persona.of(phone.openId()).code());
         model.addAttribute("kinds", AccountKind.values());
         model.addAttribute("kind", rights.kind());
         model.addAttribute("faults", Fault.values());
@@ -328,9 +337,5 @@ class SimulatorController {
             map.put(pairs[i], pairs[i + 1]);
         }
         return map;
-    }
-
-    private static String newOpenId() {
-        return "oSandbox" + RandomCodes.hex(10);
     }
 }

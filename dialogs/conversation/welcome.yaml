@@ -14,3 +14,4 @@ steps:
       - say: 回复“换地址”告诉我您住哪里，以后报修就不用再说了。
     otherwise:
       - say: 记下了，您住在{home}。以后报修不用再说地址；要是不对，回复“换地址”。
+  - say: You can also write in English.

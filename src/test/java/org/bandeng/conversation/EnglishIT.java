@@ -43,8 +43,9 @@ class EnglishIT {
         assertThat(push("has been accepted by")).contains("It should be done by");
         assertThat(emma.says("Any news?")).contains("has been accepted");
 
-        wang.resolves(number(), "New bulb");
-        assertThat(push("is resolved")).contains("New bulb", "How did we do?", "Very satisfied");
+        assertThat(emma.event("CLICK", "查进度")).contains("has been accepted");
+
+wang.resolves(number(), "New bulb"); assertThat(push("is resolved")).contains("New bulb", "How did we do?", "Very satisfied");
         assertThat(emma.taps("rate:" + number() + ":5", "Very satisfied")).startsWith("Thank you for rating");
         assertThat(tickets.each("status")).containsExactly("closed");
     }

@@ -41,8 +41,7 @@ public final class EnglishRules {
     }
 
     public List<Command> forText() {
-        Command command =
-                danger().or(this::rating).or(this::newMatter).or(this::request).orElseGet(this::otherWords);
+        Command command = menuStep(situation, message).flatMap(kind -> step(kind, Optional.empty())).or(this::danger).or(this::rating).or(this::newMatter).or(this::request).orElseGet(this::otherWords);
         if (!(command instanceof EnglishCommand step)) {
             return List.of(command);
         }
@@ -55,7 +54,11 @@ public final class EnglishRules {
         return Stream.concat(Stream.of(withAdvice(step)), passOn(step).stream()).toList();
     }
 
-    public List<Command> forPicture() {
+    /** The menu's buttons for the status and for a person send Chinese words. */
+static Optional<Kind> menuStep(Situation situation, Message message) { Optional<Script> tapped = situation.scripts().startedBy(message.tap()).filter(any -> !message.tap().isEmpty());
+return tapped.filter(script -> script.isForEvent("progress")).map(any -> Kind.STATUS).or(() -> tapped.filter(script -> script.isForEvent("person")).map(any -> Kind.PERSON)); }
+
+public List<Command> forPicture() {
         return List.of(withAdvice(new EnglishCommand(
                 Kind.PICTURE, subject.map(KnownTicket::number).orElse(""), words())));
     }

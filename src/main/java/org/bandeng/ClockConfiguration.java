@@ -2,6 +2,7 @@ package org.bandeng;
 
 import java.time.Clock;
 import java.time.ZoneId;
+import org.bandeng.data.RewindableClock;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -13,7 +14,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 class ClockConfiguration {
 
     @Bean
-    Clock clock(@Value("${bandeng.zone}") ZoneId zone) {
-        return Clock.system(zone);
+    RewindableClock clock(@Value("${bandeng.zone}") ZoneId zone) {
+        return new RewindableClock(Clock.system(zone));
     }
 }

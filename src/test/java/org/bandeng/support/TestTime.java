@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import org.bandeng.data.RewindableClock;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
@@ -33,7 +34,7 @@ public final class TestTime implements BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        return name.equals("clock") ? CLOCK : bean;
+        return name.equals("clock") ? new RewindableClock(CLOCK) : bean;
     }
 
     /** For a benchmark, and for a program that shares its data with the packaged jar, whose clock cannot be set. */

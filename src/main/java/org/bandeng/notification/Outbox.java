@@ -280,6 +280,13 @@ public class Outbox {
                 .then(wakeRelay(Priority.URGENT));
     }
 
+    /** Records the due messages of invented people as sent, without sending them. */
+    public Mono<Void> markSent(String openIdPrefix) {
+        return sql.execute("""
+                update delivery d set status = 'sent', channel = 'service', attempts = 1, sent_at = $2 from resident r
+                where r.id = d.resident_id and d.status = 'pending' and d.due_at <= $2 and starts_with(r.open_id, $1)""", openIdPrefix, clock.instant());
+    }
+
     /** Wakes the relay after the commit, or at once if there is no transaction. */
     private Mono<Void> wakeRelay(Priority priority) {
         return UnitOfWork.afterCommit(() -> wake(priority));

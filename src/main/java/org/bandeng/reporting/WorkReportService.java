@@ -1,6 +1,7 @@
 package org.bandeng.reporting;
 
 import java.time.Clock;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -32,6 +33,9 @@ import reactor.core.scheduler.Schedulers;
 @RequiredArgsConstructor
 public class WorkReportService {
 
+    /** After this day, most of a newly loaded sample month lies in the running month. */
+    private static final int MID_MONTH = 15;
+
     private final AccessService access;
     private final TicketStatistics statistics;
     private final TopicStatistics topics;
@@ -53,7 +57,7 @@ public class WorkReportService {
     public Mono<WorkReport> make(StaffUser user, ReportPeriod period, Set<TicketNumber> without, Locale locale) {
         return access.visibilityOf(user)
                 .flatMap(visibility -> reportTickets(period, visibility)
-                        .flatMap(tickets -> data(user, visibility, period, tickets, without)))
+                        .flatMap(tickets -> data(user, visibility, period, tickets, without, locale)))
                 // Aggregating a district's month is too slow for the event loop.
                 .publishOn(Schedulers.boundedElastic())
                 .map(data -> new ReportComposer(data, new ReportWording(messages, locale)).compose());
@@ -61,6 +65,11 @@ public class WorkReportService {
 
     /** Returns the last complete period, or the running one if the user sees no ticket in that. */
     public Mono<ReportPeriod> usualPeriod(StaffUser user, ReportPeriod running) {
+        if (community.hasSampleMonth()
+                && running.unit() == ReportPeriod.Unit.MONTH
+                && LocalDate.now(clock).getDayOfMonth() > MID_MONTH) {
+            return Mono.just(running);
+        }
         ReportPeriod last = running.previous();
         return access.visibilityOf(user)
                 .flatMap(visibility -> statistics
@@ -74,7 +83,8 @@ public class WorkReportService {
             TicketVisibility visibility,
             ReportPeriod period,
             ReportTickets tickets,
-            Set<TicketNumber> without) {
+            Set<TicketNumber> without,
+            Locale locale) {
         ZoneId zone = clock.getZone();
         Scope scope = visibility.scope();
         return Mono.zip(
@@ -92,7 +102,7 @@ public class WorkReportService {
                                         volunteers.count(period.from(zone), period.until(zone), scope),
                                         NeighbourlyWork::new))
                 .map(parts -> new ReportData(
-                        community.name(),
+                        name(locale),
                         period,
                         ZonedDateTime.now(clock),
                         scope,
@@ -103,6 +113,13 @@ public class WorkReportService {
                         parts.getT6(),
                         parts.getT4(),
                         parts.getT5()));
+    }
+
+    /** The name stands in the title and under the report, so no copy of an invented one passes as real. */
+    private String name(Locale locale) {
+        return community.hasSampleMonth()
+                ? messages.getMessage("sample.community", new Object[] {community.name()}, locale)
+                : community.name();
     }
 
     private Mono<ReportTickets> reportTickets(ReportPeriod period, TicketVisibility visibility) {

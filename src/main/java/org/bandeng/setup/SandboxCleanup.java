@@ -36,6 +36,11 @@ import reactor.core.publisher.Mono;
 @Slf4j
 public class SandboxCleanup implements SmartInitializingSingleton {
 
+    /** The openids of the sample month's people begin with this. */
+    public static final String SAMPLE_OPEN_ID = SandboxDataRepository.SIMULATED + "SampleMonth";
+
+    private static final Map<String, String> NO_SAMPLE =
+            Map.of(OfficeSettings.SAMPLE_MONTH, "", SandboxDataRepository.SAMPLE_OUTAGES, "");
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(1);
 
     /** These tables only describe a place or a person. A row of any other is a record that needs them. */
@@ -88,6 +93,7 @@ public class SandboxCleanup implements SmartInitializingSingleton {
     /** Also does some work and stores settings, in the transaction of the deletion. */
     Mono<Void> delete(SandboxData data, Choice choice, Map<String, String> values, Mono<Void> work) {
         Map<String, String> all = new HashMap<>(values);
+        all.putAll(NO_SAMPLE);
         if (data.demo().isPresent()) {
             all.put(OfficeSettings.DEMO_SETTLED, "true");
         }
@@ -107,13 +113,39 @@ public class SandboxCleanup implements SmartInitializingSingleton {
                 .then();
     }
 
+    /** Notes that an outage belongs to the sample month, so that it goes with it. */
+    public Mono<Void> addSampleOutage(long id) {
+        String name = SandboxDataRepository.SAMPLE_OUTAGES;
+        return settings.save(Map.of(name, settings.get(name) + " " + id));
+    }
+
+    /** Deletes the sample month and nothing else. */
+    public Mono<Void> deleteSample() {
+        return leftovers
+                .findSample()
+                .flatMap(sample -> leftovers
+                        .mediaFiles(sample.simulated())
+                        .collectList()
+                        .delayUntil(files -> settings.save(
+                                NO_SAMPLE,
+                                deleteTopicsAndOutages(sample).then(rows.delete("resident", sample.simulated())))))
+                .doOnNext(files -> areaRoles.invalidateCache())
+                .flatMapIterable(files -> files)
+                .concatMap(media::delete)
+                .then();
+    }
+
+    private Mono<Void> deleteTopicsAndOutages(SandboxData data) {
+        return rows.delete("topic", data.proposals()).then(rows.delete("activity", leftovers.sampleOutages()));
+    }
+
     private static ValidationException entangled(DataIntegrityViolationException cause) {
         log.warn("The sandbox's data could not be deleted", cause);
         return new ValidationException("sandbox-entangled", "");
     }
 
     private Mono<Void> deleteResidents(SandboxData data, Choice choice) {
-        return rows.delete("topic", data.proposals())
+        return deleteTopicsAndOutages(data)
                 .thenMany(Flux.fromIterable(data.entered().entrySet()))
                 // An invitation that waits for the morning must not reach the first real residents.
                 .filter(table -> choice.entered || table.getKey().equals("broadcast"))

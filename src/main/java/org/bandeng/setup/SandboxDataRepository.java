@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.community.settings.OfficeSettings;
@@ -22,6 +23,9 @@ public class SandboxDataRepository {
 
     /** The openids of the simulated phones begin with this. */
     static final String SIMULATED = "oSandbox";
+
+    /** The setting that lists the ids of the sample month's outages. */
+    static final String SAMPLE_OUTAGES = "setup.sample-outages";
 
     private static final String REAL_RESIDENTS =
             "select id from resident where (followed or account <> '') and not starts_with(open_id, '" + SIMULATED
@@ -47,10 +51,26 @@ public class SandboxDataRepository {
     }
 
     public Mono<SandboxData> find() {
-        return ids("select id from resident where starts_with(open_id, $1)", SIMULATED)
-                .flatMap(simulated -> demo().flatMap(demo -> simulated.isEmpty() && !demo.isPresent()
-                        ? Mono.just(new SandboxData(simulated, 0, List.of(), Map.of(), 0, demo))
-                        : find(simulated, demo)));
+        return residents(SIMULATED).flatMap(simulated -> demo().flatMap(demo -> simulated.isEmpty() && !demo.isPresent()
+                ? Mono.just(new SandboxData(simulated, 0, List.of(), Map.of(), 0, demo))
+                : find(simulated, demo)));
+    }
+
+    /** Finds only what belongs to the residents of the sample month. */
+    Mono<SandboxData> findSample() {
+        return residents(SandboxCleanup.SAMPLE_OPEN_ID).flatMap(sample -> find(sample, SandboxData.Demo.NONE));
+    }
+
+    /** Returns the sample month's outages, which belong to no resident. */
+    List<Long> sampleOutages() {
+        return Stream.of(settings.get(SAMPLE_OUTAGES).split(" "))
+                .filter(id -> !id.isEmpty())
+                .map(Long::valueOf)
+                .toList();
+    }
+
+    private Mono<List<Long>> residents(String openIdPrefix) {
+        return ids("select id from resident where starts_with(open_id, $1)", openIdPrefix);
     }
 
     private Mono<SandboxData> find(List<Long> simulated, SandboxData.Demo demo) {
@@ -72,7 +92,10 @@ public class SandboxDataRepository {
                         found.getT3(),
                         found.getT3().isEmpty()
                                 ? 0
-                                : found.getT4() - found.getT1() - found.getT2().size(),
+                                : found.getT4()
+                                        - found.getT1()
+                                        - found.getT2().size()
+                                        - sampleOutages().size(),
                         demo));
     }
 

@@ -15,12 +15,12 @@ import org.bandeng.wechat.PlaceQrCodes;
 import org.jsoup.Jsoup;
 
 /** What a secretary does while she tries the sandbox. */
-final class SandboxPlay {
+public final class SandboxPlay {
 
     private SandboxPlay() {}
 
     /** Writes on a simulated phone, and returns its chat once that has the expected words. */
-    static String says(Clerk phone, String words, String expected) throws Exception {
+    public static String says(Clerk phone, String words, String expected) throws Exception {
         String token = Jsoup.parse(phone.get("/simulator").body())
                 .body()
                 .attr("hx-headers")
@@ -49,7 +49,7 @@ final class SandboxPlay {
                 .block();
     }
 
-    static String codeFor(TestProgram program, String name) {
+    public static String codeFor(TestProgram program, String name) {
         long id = (long) program.value("select id from staff where name = '" + name + "'");
         return program.bean(LinkCodes.class).issue(new StaffId(id)).block();
     }

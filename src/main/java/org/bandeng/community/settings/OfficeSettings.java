@@ -23,6 +23,9 @@ public class OfficeSettings {
     /** Set when an administrator has deleted the demo places, or has said that they are the office's own. */
     public static final String DEMO_SETTLED = "setup.demo-settled";
 
+    /** Set while the database holds the sample month, or a part of it. */
+    public static final String SAMPLE_MONTH = "setup.sample-month";
+
     /** A mobile, service or landline number in its usual groups. Hours such as 18:00-8:00 may stand beside it. */
     private static final Pattern PHONE_NUMBER = Pattern.compile(
             "(?<![0-9])(?:\\(?(?:0[0-9]{2,3}|1[3-9][0-9]|400)\\)?[ \\p{Pd}]?)?[0-9]{3,4}[ \\p{Pd}]?[0-9]{4}(?![0-9])");
@@ -62,5 +65,10 @@ public class OfficeSettings {
     private String orElse(String setting, String fallback) {
         String value = settings.get(setting);
         return value.isEmpty() ? fallback : value;
+    }
+
+    /** Returns whether the figures include the invented sample month. */
+    public boolean hasSampleMonth() {
+        return !settings.get(SAMPLE_MONTH).isEmpty();
     }
 }

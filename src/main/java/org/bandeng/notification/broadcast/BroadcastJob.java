@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 @RequiredArgsConstructor
 @Slf4j
-class BroadcastJob implements PlaceListener {
+public class BroadcastJob implements PlaceListener {
 
     /** Needs few statements for thousands of residents, yet keeps transactions short. */
     private static final int BATCH_SIZE = 2000;
@@ -51,7 +51,7 @@ class BroadcastJob implements PlaceListener {
             long lastId) {}
 
     @DueJob
-    Mono<Void> send() {
+    public Mono<Void> send() {
         return Mono.defer(() -> hours.allowsBroadcastAt(LocalTime.now(clock)) ? claim() : Mono.empty())
                 .delayUntil(broadcast -> sendBatch(broadcast)
                         .as(transaction::transactional)

@@ -2,6 +2,7 @@ package org.bandeng.setup.web;
 
 import java.util.List;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.data.Settings;
 import org.bandeng.notification.AccountChannels;
 import org.bandeng.notification.Channel;
@@ -20,11 +21,17 @@ class InboxHintsAdvice {
     private final MessageTemplates templates;
     private final AccountChannels account;
     private final Settings settings;
+    private final OfficeSettings office;
 
     /** Any page may say what is different in a sandbox. */
     @ModelAttribute("sandbox")
     boolean sandbox() {
         return settings.isSandbox();
+    }
+
+    @ModelAttribute("sampleMonth")
+    boolean sampleMonth() {
+        return office.hasSampleMonth();
     }
 
     /** Returns the templates that the account could use but lacks, such as those that an update has added. */

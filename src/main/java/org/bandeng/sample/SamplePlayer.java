@@ -59,7 +59,7 @@ class SamplePlayer {
         Playback.Cursor cursor = playback.next().orElseThrow();
         return passTimeUntil(dueAt(cursor))
                 .then(Mono.defer(() -> playStep(playback, cursor)))
-                // Sending them one by one would take as long as all the rest.
+                // Sending them one by one would take thousands of statements.
                 .then(Mono.defer(() -> outbox.markSent(SandboxCleanup.SAMPLE_OPEN_ID)))
                 .then(Mono.fromSupplier(() -> {
                     playback.advance(cursor);

@@ -157,7 +157,7 @@ class SampleMonthIT {
                 .allSatisfy(table -> assertThat(program.rows("select id from " + table))
                         .as(table)
                         .isEmpty());
-        assertThat(office.page("/inbox").select("#sample-mark")).isEmpty();
+        assertThat(office.page("/inbox").select("#sample-mark, #sample-offer")).isEmpty();
     }
 
     @Test

@@ -34,6 +34,13 @@ class InboxHintsAdvice {
         return office.hasSampleMonth();
     }
 
+    @ModelAttribute("sampleOffered")
+    boolean sampleOffered() {
+        return settings.isSandbox()
+                && !office.hasSampleMonth()
+                && settings.get(OfficeSettings.DEMO_SETTLED).isEmpty();
+    }
+
     /** Returns the templates that the account could use but lacks, such as those that an update has added. */
     @ModelAttribute("missingTemplates")
     List<String> missingTemplates(ServerHttpRequest request) {

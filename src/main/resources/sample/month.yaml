@@ -30,9 +30,8 @@ stories:
     from: 吴女士
     home: 7号楼2单元 502
     says: 7号楼2单元门口的垃圾桶满了两天没人清
-    accept: 钱师傅
+    accept: 赵师傅
     fixed: 已清运，桶也冲洗了
-    rates: [5, 没有]
 
   - ago: 142h26m
     from: 郑先生
@@ -71,7 +70,6 @@ stories:
     says: 西门有车乱停，进出很不方便
     accept: 赵师傅
     fixed: 联系车主挪走了
-    rates: [4, 没有]
 
   - ago: 132h43m
     from: 蒋女士
@@ -102,13 +100,12 @@ stories:
     says: 健身园的漫步机螺丝松了，踩上去直晃
     accept: 赵师傅
     fixed: 紧了螺丝，上了油
-    rates: [5, 没有]
 
   - ago: 128h15m
     from: 朱女士
     home: 6号楼3单元 1201
     says: 6号楼3单元门禁坏了，刷卡没反应
-    accept: 钱师傅
+    accept: 赵师傅
     fixed: 换了读卡器
     rates: [4, 没有]
 
@@ -157,7 +154,6 @@ stories:
     says: 2号楼2单元对门把鞋柜摆到我家门口，说了几次还跟我吵
     accept: 刘建国
     fixed: 两家坐下谈了，鞋柜搬回屋里
-    rates: [5, 没有]
 
   - ago: 115h22m
     from: 张大爷
@@ -220,7 +216,6 @@ stories:
     says: 1号楼楼下草地上好多狗屎，遛狗的也不捡
     accept: 周桂芳
     fixed: 提醒了养狗的几家，装了拾便袋盒
-    rates: [4, 没有]
 
   - ago: 101h52m
     from: 陶先生
@@ -256,7 +251,7 @@ stories:
     from: 邹先生
     home: 10号楼3单元 602
     says: 西门路面有个坑，骑车颠得厉害
-    accept: 钱师傅
+    accept: 赵师傅
     fixed: 坑补平了
 
   - ago: 95h7m
@@ -265,7 +260,6 @@ stories:
     says: 8号楼3单元电梯里的风扇不转了
     accept: 赵师傅
     fixed: 换了风扇电机
-    rates: [5, 没有]
 
   - ago: 92h11m
     from: 窦大爷
@@ -296,7 +290,6 @@ stories:
     says: [路灯不亮了, 12号楼楼下]
     accept: 赵师傅
     fixed: 换了灯头
-    rates: [5, 没有]
 
   - ago: 83h40m
     from: 葛先生
@@ -335,13 +328,12 @@ stories:
     says: 南门停车道闸识别不了车牌，不抬杆
     accept: 赵师傅
     fixed: 擦了镜头，重新校准
-    rates: [5, 没有]
 
   - ago: 73h10m
     from: 苗女士
     home: 4号楼4单元 1102
     says: 4号楼4单元楼道墙上贴满了小广告
-    accept: 钱师傅
+    accept: 赵师傅
     fixed: 小广告铲干净了
     rates: [5, 没有]
 
@@ -359,7 +351,6 @@ stories:
     says: 2号楼1单元有家的狗从早叫到晚
     accept: 刘建国
     fixed: 主人白天把狗送到父母家了
-    rates: [4, 没有]
 
   - ago: 69h
     from: 任先生
@@ -421,7 +412,6 @@ stories:
     says: 5号楼1单元十楼的声控灯不亮
     accept: 赵师傅
     fixed: 换了声控开关
-    rates: [5, 没有]
 
   - ago: 58h3m
     from: 雷先生
@@ -445,7 +435,6 @@ stories:
     says: 3号楼4单元隔壁晚上十一点还在弹钢琴，太吵了
     accept: 陈秀英
     fixed: 说好了九点以后不练琴
-    rates: [5, 没有]
 
   - ago: 52h53m
     from: 汤女士
@@ -484,7 +473,6 @@ stories:
     says: 12号楼楼下电动车乱停，路都不好走了
     accept: 赵师傅
     fixed: 车摆整齐了，划了停车区
-    rates: [4, 没有]
 
   - ago: 46h14m
     from: 郝阿姨
@@ -506,7 +494,7 @@ stories:
     from: 常先生
     home: 9号楼2单元 1202
     says: 9号楼2单元的门禁对讲没声音
-    accept: 钱师傅
+    accept: 赵师傅
     fixed: 重新接了线
 
   - ago: 40h50m
@@ -515,7 +503,6 @@ stories:
     says: 10号楼2单元门口扔了个旧沙发没人清理
     accept: 赵师傅
     fixed: 运到大件堆放点了
-    rates: [5, 没有]
 
   - ago: 37h59m
     from: 傅先生
@@ -541,7 +528,6 @@ stories:
     says: 5号楼2单元电梯的年检标志过期了
     accept: 赵师傅
     fixed: 已经年检过，新标志贴上了
-    rates: [5, 没有]
 
   - ago: 36h6m
     from: 伍阿姨
@@ -578,7 +564,7 @@ stories:
     from: 黄女士
     home: 6号楼3单元 502
     says: 6号楼前面的灌木长虫了，叶子都被吃光了
-    accept: 钱师傅
+    accept: 赵师傅
     fixed: 打过药了，下周再打一遍
     rates: [5, 没有]
 

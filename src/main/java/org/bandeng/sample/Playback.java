@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -18,7 +19,7 @@ import org.bandeng.setup.SandboxCleanup;
 import org.bandeng.ticket.Ticket;
 import org.jspecify.annotations.Nullable;
 
-/** The state of one load: whose step comes next, and who has appeared so far. Steps run one after another. */
+/** The state of one load: whose step comes next, and who has appeared so far. */
 final class Playback {
     /** Working time is counted from so long ago, which is before the first story. */
     private static final int ORIGIN_DAYS_AGO = 180;
@@ -29,8 +30,14 @@ final class Playback {
     private static final Set<SampleStory.Action> AT_ANY_HOUR = Set.of(
             SampleStory.Action.SAYS, SampleStory.Action.RATES, SampleStory.Action.VOTES, SampleStory.Action.RESTORED);
 
+    /** Routine steps of different stories that lie so close are played at once, which uses a second core. */
+    private static final Duration TOGETHER = Duration.ofMinutes(70);
+
+    private static final Set<SampleStory.Action> ROUTINE = Set.of(
+            SampleStory.Action.SAYS, SampleStory.Action.ACCEPT, SampleStory.Action.FIXED, SampleStory.Action.RATES);
+
     final StaffId admin;
-    final List<ResidentId> residents = new ArrayList<>();
+    final List<ResidentId> residents = new CopyOnWriteArrayList<>();
 
     /** Redis may still hold the dialogs of an earlier load, so each load has its own openids. */
     private final String prefix = SandboxCleanup.SAMPLE_OPEN_ID + RandomCodes.hex(4);
@@ -60,6 +67,10 @@ final class Playback {
             return story.steps().get(played);
         }
 
+        private boolean isRoutine() {
+            return !story.recent() && ROUTINE.contains(step().action());
+        }
+
         private boolean hasStep() {
             return played < story.steps().size();
         }
@@ -80,6 +91,18 @@ final class Playback {
     /** Returns the story whose step is due first; empty at the end. */
     Optional<Cursor> next() {
         return cursors.stream().filter(Cursor::hasStep).min(Comparator.comparing(cursor -> cursor.due));
+    }
+
+    /** Returns the next story with those that can be played beside it, which move up to its time. */
+    List<Cursor> nextBatch() {
+        Cursor first = next().orElseThrow();
+        List<Cursor> batch = cursors.stream()
+                .filter(Cursor::hasStep)
+                .sorted(Comparator.comparing(cursor -> cursor.due))
+                .takeWhile(cursor -> cursor.isRoutine() && cursor.due.isBefore(first.due.plus(TOGETHER)))
+                .toList();
+        batch.forEach(cursor -> cursor.due = first.due);
+        return batch.isEmpty() ? List.of(first) : batch;
     }
 
     /** Schedules a story's next step, at the latest for the present. What cannot wait is also done after hours. */
@@ -108,7 +131,7 @@ final class Playback {
         return end;
     }
 
-    OpenId phoneOf(String name) {
+    synchronized OpenId phoneOf(String name) {
         return phones.computeIfAbsent(name, unknown -> new OpenId(prefix + phones.size()));
     }
 

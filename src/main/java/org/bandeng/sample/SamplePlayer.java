@@ -56,13 +56,14 @@ class SamplePlayer {
     }
 
     private Mono<Integer> playNext(Playback playback) {
-        Playback.Cursor cursor = playback.next().orElseThrow();
-        return passTimeUntil(dueAt(cursor))
-                .then(Mono.defer(() -> playStep(playback, cursor)))
+        List<Playback.Cursor> batch = playback.nextBatch();
+        return passTimeUntil(dueAt(batch.get(0)))
+                .thenMany(Flux.fromIterable(batch)
+                        .flatMapDelayError(cursor -> playStep(playback, cursor), batch.size(), 1))
                 // Sending them one by one would take thousands of statements.
                 .then(Mono.defer(() -> outbox.markSent(SandboxCleanup.SAMPLE_OPEN_ID)))
                 .then(Mono.fromSupplier(() -> {
-                    playback.advance(cursor);
+                    batch.forEach(playback::advance);
                     return playback.percent();
                 }));
     }

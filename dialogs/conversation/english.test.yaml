@@ -17,6 +17,9 @@ stories:
       - resident: The tap is dripping
         opens: { category: water-power-gas-heating }
         bot: [/^Thank you/, /^Where is it/]
+      - resident: at my home
+        does: [AddToTicket]
+        bot: [/^Added to ticket/, /building and unit/]
 
   - case: 只说了楼号
     turns:

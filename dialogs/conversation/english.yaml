@@ -40,6 +40,9 @@ steps:
   - when: english.step == "note" || english.step == "picture"
     then:
       - say: Added to ticket {ticket.number}.
+      - when: ticket.place == ""
+        then:
+          - say: The building and unit would help us find it.
       - end:
   - when: english.step == "remark"
     then:

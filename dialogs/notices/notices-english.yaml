@@ -4,6 +4,7 @@ english-line: Ticket {ticket.number} ({title}) {text}.
 english-update: |-
   Ticket {ticket.number} ({title}) {text}.
   Note: {note}
+english-dispatched: Ticket {ticket.number} ({title}) has gone to {staff.name}, who should accept it by {due}.
 english-accepted: Ticket {ticket.number} ({title}) has been accepted by {staff.name}. It should be done by {due}.
 english-escalated: Sorry, ticket {ticket.number} ({title}) is late. It has gone to a higher office, which should accept it by {due}.
 english-still-unaccepted: Sorry, nobody has accepted ticket {ticket.number} ({title}) yet. We keep asking.
@@ -46,15 +47,16 @@ english-titles: |-
 # “小区和楼栋”里的名字或别名/英文叫法/别的英文叫法。从上往下，第一条合适的算数。
 english-places: |-
   充电棚/charging shed/charging shelter/bike shed/ebike shed/bike shelter/bicycle shed/scooter shed/charging area/scooter charging station/bike charging station/shed/bike charging/ebike charging/ebike shelter
-  地下车库/underground garage/garage/underground parking/underground car park/underground carpark/basement parking/basement car park/basement carpark/underground/car park/carpark
-  东门/east gate/E gate/east entrance/eastern gate/eastern entrance
-  西门/west gate/W gate/west entrance/western gate/western entrance
-  南门/south gate/S gate/south entrance/southern gate/southern entrance
-  北门/north gate/N gate/north entrance/northern gate/northern entrance
+  地下车库/underground garage/garage/underground parking/underground car park/underground carpark/basement parking/basement car park/basement carpark/parking basement
+  东门/east gate/E gate/east entrance/east exit/eastgate/eastern gate/eastern entrance
+  西门/west gate/W gate/west entrance/west exit/westgate/western gate/western entrance
+  南门/south gate/S gate/south entrance/south exit/southgate/southern gate/southern entrance
+  北门/north gate/N gate/north entrance/north exit/northgate/northern gate/northern entrance
   正门/main gate/front gate/main entrance
   中心广场/central square/main square/the square/big square/public square/middle square/center square/centre square/plaza
-  健身园/fitness area/fitness park/fitness corner/fitness equipment/fitness/exercise park/gym/workout area/gym equipment/outdoor gym/exercise area/exercise equipment/exercise machines
+  健身园/fitness area/fitness park/fitness corner/fitness equipment/fitness/workout/exercise park/gym/workout area/gym equipment/outdoor gym/exercise area/exercise equipment/exercise machines
   花廊/pergola/arcade/trellis/covered walkway/flower corridor
+  地下车库/underground garage/underground/car park/carpark
   游乐场/playground
   篮球场/basketball court
 
@@ -105,9 +107,10 @@ english-also-words: also/broken too/out too/as well/same problem/same thing/same
 english-correction-words: I meant/I mean/correction/wrong building/wrong unit/wrong address/my mistake/typo/not building/not in building/not unit/not room
 english-address-words: building/block/bldg/unit/room/flat/apartment/floor/east/west/south/north/gate/underground/garage/central/square/it's/it/is/in/at/the/no/not/sorry/oops/actually/should be
 english-time-words: today/tonight/yesterday/tomorrow/morning/afternoon/evening/days/week/weeks/last/ago/now/already/started/Monday/Tuesday/Wednesday/Thursday/Friday/Saturday/Sunday
+english-same-place-words: same place/same address/same building/same location
 # 没说地点时，用登记的住址。
 english-home-words: my flat/my apartment/my home/my room/my kitchen/my bathroom/my toilet/my door/my building/our flat/our apartment/our kitchen/our bathroom/our building/at home
 # 当天办的事。
-english-today-words: burst/flooded/flooding/gushing/pouring/sewage/no water/no power/no electricity/no heating/power cut/power outage/blackout/pitch dark/pitch black/completely dark/all the lights/fire lane/fire exit/blocking my car/blocked in/in my parking/in my spot/in my space/through the ceiling/from the ceiling/exposed wire/exposed wires/wheelchair
+english-today-words: burst/flooded/flooding/gushing/pouring/sewage/no water/no power/no electricity/no heating/power cut/power outage/blackout/pitch dark/pitch black/completely dark/all the lights/fire lane/fire exit/blocking my car/blocked in/in my parking/in my spot/in my space/through the ceiling/from the ceiling/exposed wire/exposed wires/wheelchair/locked out/heating is not working/heating is off/heating is broken/radiators are cold
 # 也许有危险，或者是机器人办不了的事：照常记下，再请工作人员看，并告诉居民急救电话。
 english-worry-words: urgent/urgently/trapped/can't get out/cannot get out/hissing/rotten eggs/falling/melting/melted/swollen/knife/fight/fighting/threatening/threatened/bitten/bit/attacked/my father/my mother/him/her/he/she/he's/she's/hit/emergency/danger/dangerous/hurry/help me/help us/scared/hurt/injured/pain/sick/dizzy/blood/breathing/fell/fallen/smoke/burning/burnt/gas/shock/wire/wires/police/doctor/hospital/oxygen/screaming/die/dying/cancel/withdraw/never mind

@@ -44,6 +44,9 @@ english examples:
   - the recharge station is dead
   - the price per kWh is wrong
   - I got two kWh
+  - the charger cuts the power
+  - a socket at the charging area is dead
+  - a port at the ebike charging area is dead
   - the wallbox trips
   - my wallbox shows an error
   - the outlets in the bike shed are dead

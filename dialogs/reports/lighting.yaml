@@ -45,6 +45,10 @@ english examples:
   - pitch dark, I use my flashlight
   - the light in the charging shed is broken
   - the fluorescent tube light buzzes
+  - the tubelight is fused
+  - replace the fused tubelight
+  - the ligth is off
+  - no ligth
   - the lanterns are off
   - a lantern is unlit
   - the path is unlit, total darkness

@@ -62,6 +62,8 @@ english examples:
   - sewage comes up the drain
   - the plumbing is blocked with sewage
   - the plumbing bangs
+  - the breaker trips
+  - the breaker and the fuse are off
   - the boiler is off
   - the boiler gives no hot water
 steps:

@@ -43,6 +43,7 @@ class EnglishReportsTest {
             Rubbish next to the lift, bldg 4, third floor | other | 幸福里4号楼3层
             The lamp at 幸福里7号楼1单元 is flickering all the time | lighting | 幸福里7号楼1单元
             I live in 3-2-501 and my neighbour plays loud music | other | 幸福里3号楼2单元
+            The bulb is dead. No. 12, Unit 3 | lighting | 幸福里12号楼3单元
             The lamp in building 99 is out | lighting | 99号楼
             """)
     void findsCategoryAndPlace(String words, String category, String place) {

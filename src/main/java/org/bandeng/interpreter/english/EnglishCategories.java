@@ -37,7 +37,7 @@ final class EnglishCategories {
 
     /** These hold the word of a category in another sense. */
     private static final Pattern MISLEADING = Pattern.compile(
-            "(?i)(?:underground|basement) (?:parking|car ?park)|parking (?:garage|lot)|car ?park\\b|(?:not|n.?t|never) (?:lift|light up)|(?:red|green|indicator) light");
+            "(?i)(?:underground|basement) (?:parking|car ?park)|parking (?:garage|lot)|car ?park\\b|(?:not|n.?t|never|\\bto) (?:lift|light up)|(?:red|green|indicator) light");
 
     private static final Pattern ENDING = Pattern.compile("(?<=...)(?:ing|ed|es|e|s)$");
     private static final Pattern CLAUSE_END = Pattern.compile("[,.!?;:\\n]");

@@ -27,17 +27,19 @@ public record EnglishPlaces(NotificationTexts texts, PlaceDirectory directory) {
     private static final String NUMBER_SIGN = "[ .:#-]{0,3}(?:(?:no|number|nr)[ .]{0,2})?";
     private static final String NO_AMOUNT = "\\b(?! ?(?:days?|weeks?|hours?|times|minutes|months?|[ap]m)\\b)";
     private static final Pattern BUILDING = part(
-            "b[uil]{2,4}di?ng|bldn?g?|block|blk|tower|house|b(?=\\d+[ ,/-]*u)",
+            "b[uil]{2,4}di?ng|bldn?g?|block|blk|tower|(?<=behind |outside )number|(?<=u\\d, )b|house|b(?=\\d+[ ,/-]*u)",
             "[a-z]?\\d{1,3}|(?<= )[b-h]|(?<= )a(?= ?(?:[,.]|$|unit|is\\b))");
-    private static final Pattern UNIT = part("unit|entrance|staircase|stairwell|u(?=\\d)", "\\d{1,2}");
+    private static final Pattern UNIT = part("unit|entrance|staircase|stairwell|(?<=\\d, )door|u(?=\\d)", "\\d{1,2}");
     private static final Pattern ROOM = part("room|rm|flat|apartment|apt|unit(?: ?\\d[ ,])?", "\\d{3,4}");
     private static final Pattern FLOOR = part("floor|level", "\\d{1,2}");
-    private static final Pattern DASHED = Pattern.compile("(?<![\\d-])(\\d{1,2})[-/#](\\d)[-/](\\d{1,2}[01]\\d)\\b");
+    private static final Pattern DASHED = Pattern.compile("(?<![\\d-])(\\d{1,2})[-/# ](\\d)[-/ ](\\d{1,2}[01]\\d)\\b");
     /** The Chinese order, also in pinyin: "3 building 2 unit", "8 dong 1 danyuan". */
     private static final Pattern NUMBERS_FIRST = Pattern.compile(
-            "\\b(\\d{1,3}) ?(?:building|dong|hao ?lou|#)[ ,]{0,2}(\\d) ?(?:unit|dan ?yuan)\\b(?! ?\\d\\b)");
+            "\\b(\\d{1,3}) ?(?:building|bldg|block|dong|hao ?lou|#)[ ,]{0,2}(\\d) ?(?:unit|dan ?yuan)\\b(?! ?\\d\\b)");
 
-    private static final Pattern WITHOUT_BUILDING = Pattern.compile("^(\\d{1,2})(?:,? unit |-)(\\d)" + NO_AMOUNT);
+    private static final Pattern WITHOUT_BUILDING = Pattern.compile(
+            "(?:^|(?<=[.?!] |\\bin |\\bat )|#|\\b(?:no|number)[ .]{0,2})(\\d{1,2})(?:,? (?:unit|entrance) |-)(\\d)"
+                    + NO_AMOUNT);
     private static final Pattern WITHOUT_UNIT = Pattern.compile(
             "\\b(?:building|bldg|block|in|at|of|outside|the) (\\d{1,2})-(\\d)(?! ?(?:floor|oclock))" + NO_AMOUNT);
     private static final Pattern DENIED = Pattern.compile("\\bnot (?:in |at )?(?:building|block|unit|room|floor) \\d+");
@@ -59,7 +61,7 @@ public record EnglishPlaces(NotificationTexts texts, PlaceDirectory directory) {
                 .replaceAll(" building $1 unit $2 room $3")
                 .replaceAll("(?<=\\d)(?=u(?:nit)? ?\\d)", " ");
         for (Pattern door : List.of(NUMBERS_FIRST, WITHOUT_BUILDING, WITHOUT_UNIT)) {
-            text = door.matcher(text).replaceAll("building $1 unit $2");
+            text = door.matcher(text).replaceAll(" building $1 unit $2");
         }
         String elsewhere = OWN_ADDRESS.matcher(text).replaceAll(",");
         String address =

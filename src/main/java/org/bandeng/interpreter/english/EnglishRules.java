@@ -41,7 +41,13 @@ public final class EnglishRules {
     }
 
     public List<Command> forText() {
-        Command command = menuStep(situation, message).flatMap(kind -> step(kind, Optional.empty())).or(this::danger).or(this::rating).or(this::newMatter).or(this::request).orElseGet(this::otherWords);
+        Command command = menuStep(situation, message)
+                .flatMap(kind -> step(kind, Optional.empty()))
+                .or(this::danger)
+                .or(this::rating)
+                .or(this::newMatter)
+                .or(this::request)
+                .orElseGet(this::otherWords);
         if (!(command instanceof EnglishCommand step)) {
             return List.of(command);
         }
@@ -55,10 +61,15 @@ public final class EnglishRules {
     }
 
     /** The menu's buttons for the status and for a person send Chinese words. */
-static Optional<Kind> menuStep(Situation situation, Message message) { Optional<Script> tapped = situation.scripts().startedBy(message.tap()).filter(any -> !message.tap().isEmpty());
-return tapped.filter(script -> script.isForEvent("progress")).map(any -> Kind.STATUS).or(() -> tapped.filter(script -> script.isForEvent("person")).map(any -> Kind.PERSON)); }
+    static Optional<Kind> menuStep(Situation situation, Message message) {
+        Optional<Script> tapped = situation.scripts().startedBy(message.tap()).filter(any -> !message.tap()
+                .isEmpty());
+        return tapped.filter(script -> script.isForEvent("progress"))
+                .map(any -> Kind.STATUS)
+                .or(() -> tapped.filter(script -> script.isForEvent("person")).map(any -> Kind.PERSON));
+    }
 
-public List<Command> forPicture() {
+    public List<Command> forPicture() {
         return List.of(withAdvice(new EnglishCommand(
                 Kind.PICTURE, subject.map(KnownTicket::number).orElse(""), words())));
     }
@@ -106,9 +117,11 @@ public List<Command> forPicture() {
             if (alarm().filter(open -> !isElsewhere(open) || corrects(open)).isPresent()) {
                 return addition(alarm().get());
             }
-            Input.Words words = together.isPresent() && !said.place().named()
-                    ? earlier.orElseThrow().locate(words())
-                    : report(true);
+            Input.Words words =
+                    (together.isPresent() || earlier.filter(this::isOfCategory).isPresent())
+                                    && !said.place().named()
+                            ? earlier.orElseThrow().locate(words())
+                            : report(true);
             return new EnglishCommand(Kind.ALARM, "", words).withHazards(List.of(hazard.code()));
         });
     }
@@ -161,18 +174,22 @@ public List<Command> forPicture() {
             return problem || said.has("fault") || said.has("also");
         }
         if (ticket.isInTalk()) {
-            return problem
-                    && !isOfCategory(ticket)
-                    && (!ticket.urgent() || said.place().named())
-                    && !isVague(ticket)
-                    && (said.has("fault") || said.has("also"));
+            return problem && interrupts(ticket);
         }
         return problem
                 ? !isOfCategory(ticket)
                 : said.has("fault") && !said.has("not-fixed") && !said.has("status") && !isAnswerTo(ticket);
     }
 
-    /** Words beside the request also go onto the ticket, and so does an "ok" that a repairer may wait for. */
+    /** Right after a report, the word of another category may only describe the spot: "it is next to the lift". */
+    private boolean interrupts(KnownTicket ticket) {
+        return !isOfCategory(ticket)
+                && (!ticket.urgent() || said.place().named())
+                && !isVague(ticket)
+                && (said.has("fault") || said.has("also"));
+    }
+
+    /** Words beside the request also go onto the ticket. */
     private Optional<Command> request() {
         Optional<KnownTicket> open = subject.filter(KnownTicket::isOpen);
         if (said.asksForPerson()) {
@@ -185,9 +202,11 @@ public List<Command> forPicture() {
                 : said.has("status") && open.isPresent() && !said.place().named()) {
             return step(Kind.STATUS, open.filter(ticket -> !bareStatus));
         }
-        if (situation.sender().withStaff() || alarm().isPresent()) {
-            return Optional.empty();
-        }
+        return situation.sender().withStaff() || alarm().isPresent() ? Optional.empty() : smallTalk(open);
+    }
+
+    /** An "ok" to a push goes onto the ticket, because a repairer may wait for it. */
+    private Optional<Command> smallTalk(Optional<KnownTicket> open) {
         if (said.isOnly("courtesy") && !said.has("greeting") && !(said.text().isEmpty() && !message.isGesture())) {
             return step(Kind.THANKS, open.filter(EnglishRules::isAnswerTo));
         }
@@ -220,7 +239,14 @@ public List<Command> forPicture() {
     }
 
     private EnglishCommand addition(KnownTicket ticket) {
-        PlaceMatch place = said.placeNear(ticket);
+        PlaceMatch place = tickets()
+                .filter(other -> ticket.place().isEmpty()
+                        && other.placeId() != null
+                        && said.has("same-place")
+                        && other.isInTalk())
+                .findFirst()
+                .map(other -> other.locate(words()).place())
+                .orElseGet(() -> said.placeNear(ticket));
         boolean moves = place.isOne()
                 && !ticket.isWithin(place.one().name())
                 && (ticket.placeId() == null

@@ -29,7 +29,10 @@ public record LanguageChoice(Situation situation, Message message) {
             return false;
         }
         if (!message.tap().isEmpty()) {
-            return wroteEnglish && (message.tap().matches("rate:[0-9]+:[1-5]") || (!situation.hasDraft() && EnglishRules.menuStep(situation, message).isPresent()));
+            return wroteEnglish
+                    && (message.tap().matches("rate:[0-9]+:[1-5]")
+                            || (!situation.hasDraft()
+                                    && EnglishRules.menuStep(situation, message).isPresent()));
         }
         EnglishMessage said = EnglishMessage.of(message, situation);
         if (said.hazard().isPresent() && hasLatinWords()) {

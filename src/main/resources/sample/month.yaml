@@ -16,7 +16,7 @@ stories:
     says: 6号楼1单元电梯按钮按了没反应，8楼那个
     accept: 赵师傅
     fixed: 维保换了8楼的按钮
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 144h31m
     from: 张大爷
@@ -24,7 +24,7 @@ stories:
     says: 中心广场晚上跳舞的音响太吵了，九点多还不停
     accept: office
     fixed: 和舞蹈队谈过，答应把音量调小
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 143h8m
     from: 吴女士
@@ -39,7 +39,7 @@ stories:
     says: 充电棚的充电桩坏了，扫码充不上电
     accept: 赵师傅
     fixed: 重启了控制箱，能充了
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 141h59m
     from: 冯阿姨
@@ -54,7 +54,7 @@ stories:
     says: [单元门的闭门器坏了，门关不上, 4号楼3单元]
     accept: 赵师傅
     fixed: 换了闭门器
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 137h42m
     from: 褚师母
@@ -77,7 +77,7 @@ stories:
     says: 2号楼1单元楼上装修，中午还在打电钻
     accept: 刘建国
     fixed: 上门说了装修时间，中午不再施工
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 131h50m
     from: 沈大哥
@@ -92,7 +92,7 @@ stories:
     says: 12号楼1单元下水道堵了，有臭味
     accept: 赵师傅
     fixed: 管道疏通了
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 129h
     from: 杨老师
@@ -107,7 +107,7 @@ stories:
     says: 6号楼3单元门禁坏了，刷卡没反应
     accept: 赵师傅
     fixed: 换了读卡器
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 127h41m
     from: 秦先生
@@ -131,7 +131,7 @@ stories:
     says: 9号楼3单元水压太小，热水器打不着
     accept: 赵师傅
     fixed: 清洗了减压阀的滤网
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 121h17m
     from: 何女士
@@ -168,7 +168,7 @@ stories:
     says: 10号楼2单元一楼大厅的灯一直闪
     accept: 赵师傅
     fixed: 换了灯管
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 112h11m
     from: 曹女士
@@ -176,7 +176,7 @@ stories:
     says: 南门的快递柜屏幕坏了，取不了件
     accept: 钱师傅
     fixed: 厂家来换了屏幕
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 109h50m
     from: 严大爷
@@ -196,7 +196,7 @@ stories:
     then:
       accept: 钱师傅
       fixed: 灯座老化，整个换新了
-      rates: [5, 没有]
+      rates: 5
       called: 打电话问过，灯一直亮着
 
   - ago: 104h22m
@@ -229,7 +229,7 @@ stories:
     says: 充电棚的充电桩又坏了，扫码充不上电
     accept: 赵师傅
     fixed: 空开跳了，已经合上
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 98h
     from: 戚先生
@@ -237,7 +237,7 @@ stories:
     says: 5号楼3单元楼上半夜拖椅子，吵得睡不着
     accept: 马爱华
     fixed: 楼上给桌椅贴了脚垫
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 97h14m
     from: 谢阿姨
@@ -267,7 +267,7 @@ stories:
     says: 2号楼旁边堆了一堆装修垃圾没人清
     accept: 赵师傅
     fixed: 装修垃圾运走了
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 89h27m
     from: 章女士
@@ -275,7 +275,7 @@ stories:
     says: 物业前台的电话老是没人接，服务太差了
     accept: office
     fixed: 物业加了一个人值班，忙时转手机
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 87h38m
     from: 苏先生
@@ -297,7 +297,7 @@ stories:
     says: 6号楼4单元电梯困人了，有人被关在里面
     accept: 赵师傅
     fixed: 人已平安出来，维保换了门锁触点
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 81h47m
     from: 范女士
@@ -305,7 +305,7 @@ stories:
     says: 中心广场的滑梯掉漆生锈了
     accept: 钱师傅
     fixed: 除了锈，重新刷了漆
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 79h
     from: 彭先生
@@ -313,7 +313,7 @@ stories:
     says: 9号楼4单元门口的雨水井堵了，排水很慢
     accept: 赵师傅
     fixed: 清掉了井里的淤泥
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 76h19m
     from: 鲁阿姨
@@ -335,7 +335,7 @@ stories:
     says: 4号楼4单元楼道墙上贴满了小广告
     accept: 赵师傅
     fixed: 小广告铲干净了
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 71h12m
     from: 方大爷
@@ -343,7 +343,7 @@ stories:
     says: 10号楼4单元的信报箱门掉了
     accept: 赵师傅
     fixed: 换了合页
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 69h43m
     from: 俞女士
@@ -373,7 +373,7 @@ stories:
     says: 12号楼4单元电梯显示屏不显示楼层了
     accept: 赵师傅
     fixed: 换了显示板
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 64h55m
     from: 鲍女士
@@ -389,7 +389,7 @@ stories:
     says: 1号楼2单元的灭火器过期了
     accept: 钱师傅
     fixed: 整个单元的灭火器都换新了
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 62h29m
     from: 唐阿姨
@@ -419,7 +419,7 @@ stories:
     says: 7号楼2单元的自来水发黄
     accept: 赵师傅
     fixed: 水箱进水管锈了，先冲洗，再安排换管
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 56h49m
     from: 贺阿姨
@@ -427,7 +427,7 @@ stories:
     says: 4号楼1单元门口的垃圾投放点味道太大了
     accept: 赵师傅
     fixed: 冲洗消毒了，以后每天冲两次
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 53h42m
     from: 倪先生
@@ -456,7 +456,7 @@ stories:
     says: 2号楼楼下的乒乓球台网架坏了
     accept: 赵师傅
     fixed: 换了网架
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 48h33m
     from: 罗女士
@@ -465,7 +465,7 @@ stories:
     accept: 赵师傅
     note: 已经约了电梯维保
     fixed: 清理了门槽和光幕
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 47h31m
     from: 毕先生
@@ -480,7 +480,7 @@ stories:
     says: 6号楼门口的井盖松了，车一压就响
     accept: 赵师傅
     fixed: 加了橡胶垫圈
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 43h51m
     from: 安女士
@@ -488,7 +488,7 @@ stories:
     says: 1号楼1单元楼上晾衣服老往我家滴水，跟她说还吵起来了
     accept: 周桂芳
     fixed: 楼上答应甩干了再晾
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 42h41m
     from: 常先生
@@ -510,7 +510,7 @@ stories:
     says: 4号楼2单元的楼道灯白天也一直亮着
     accept: 赵师傅
     fixed: 换了光控开关
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 37h27m
     from: 齐女士
@@ -520,7 +520,7 @@ stories:
     parts: 同型号的把手要订货
     wait: 6h
     fixed: 新把手装好了
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 37h1m
     from: 康先生
@@ -542,7 +542,7 @@ stories:
     says: 2号楼2单元水表不走了
     accept: 赵师傅
     explained: 水表归自来水公司换，已替您报修
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 31h39m
     from: 顾女士
@@ -558,7 +558,7 @@ stories:
     says: 南门的公告栏门锁坏了
     accept: 赵师傅
     fixed: 换了锁
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 29h31m
     from: 黄女士
@@ -566,7 +566,7 @@ stories:
     says: 6号楼前面的灌木长虫了，叶子都被吃光了
     accept: 赵师傅
     fixed: 打过药了，下周再打一遍
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 28h45m
     from: 穆先生
@@ -580,7 +580,7 @@ stories:
     says: 9号楼3单元楼道里有蟑螂，卫生太差了
     accept: 赵师傅
     fixed: 整个单元消杀了一遍
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 26h49m
     from: 尹先生
@@ -590,7 +590,7 @@ stories:
     note: 已经请物业整理账目，业委会核对后张贴
     wait: 12h
     fixed: 账目贴在南门公告栏了
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 24h34m
     from: 姚女士
@@ -598,7 +598,7 @@ stories:
     says: 4号楼门前的路沿石碎了一段
     accept: 赵师傅
     fixed: 换了三块路沿石
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 21h44m
     from: 邵先生
@@ -606,7 +606,7 @@ stories:
     says: 7号楼4单元三楼走廊灯坏了
     accept: 赵师傅
     fixed: 换了灯泡
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 18h45m
     from: 汪阿姨
@@ -622,7 +622,7 @@ stories:
     says: 8号楼3单元卫生间下水很慢，管道堵了
     accept: 赵师傅
     fixed: 主管疏通了
-    rates: [4, 没有]
+    rates: 4
 
   - ago: 13h24m
     from: 毛女士
@@ -630,7 +630,7 @@ stories:
     says: 2号楼4单元楼上小孩晚上跑来跑去，太吵了
     accept: 刘建国
     fixed: 楼上铺了地垫
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 13h5m
     from: 米先生
@@ -638,7 +638,7 @@ stories:
     says: 11号楼3单元电梯按钮掉了一个
     accept: 赵师傅
     fixed: 按钮装好了
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 12h1m
     from: 贝阿姨
@@ -646,7 +646,7 @@ stories:
     says: 中心广场地上好多烟头纸屑没人扫
     accept: 赵师傅
     fixed: 扫干净了，加了两个果皮箱
-    rates: [5, 没有]
+    rates: 5
 
   - ago: 21h
     from: 戴先生
@@ -759,3 +759,18 @@ stories:
     home: 4号楼1单元 903
     says: 4号楼1单元门口垃圾桶满了，都堆到地上了
     dispatch: 钱师傅
+
+  - just: 50m
+    from: Emma
+    home: 8号楼2单元 501
+    says: The kitchen tap is dripping in building 8, unit 2, room 501
+    accept: 钱师傅
+    reply: Mr Qian will bring a new washer. Please leave the valve half closed until then.
+
+  - ago: 40h
+    from: Daniel
+    home: 7号楼1单元 802
+    says: "The lift in building 7, unit 1 makes a loud noise"
+    accept: 钱师傅
+    fixed: We have greased the guide rails.
+    rates: [5]

@@ -16,6 +16,14 @@
       element.dataset.bottom = below < 20 ? '' : 'left';
     }
   }, true);
+  // Whoever taps an older message in the simulator wants to see the answer.
+  document.addEventListener('htmx:beforeRequest', function (event) {
+    const chat = document.getElementById('chat');
+    if (chat && event.detail.requestConfig.verb === 'post') {
+      chat.dataset.bottom = '';
+      toBottom();
+    }
+  });
   // A picture has its height only when it is there.
   document.addEventListener('load', toBottom, true);
 

@@ -50,10 +50,15 @@ class PersonaController {
     String sentences(@CookieValue(SimulatorController.COOKIE) String cookie, Locale language, Model model) {
         boolean english = language.equals(Locale.ENGLISH);
         Flux<Sentence> first = Flux.fromIterable(english ? Sentence.ENGLISH : List.of());
+        Flux<Sentence> last = english ? Flux.just(Sentence.PERSON) : Flux.empty();
         Flux<Sentence> sentences =
                 switch (Persona.of(cookie)) {
-                    case RESIDENT -> first.concatWith(Flux.fromIterable(Sentence.OF_RESIDENT));
-                    case NEIGHBOUR -> first.concatWith(Flux.fromIterable(Sentence.OF_NEIGHBOUR));
+                    case RESIDENT ->
+                        first.concatWith(Flux.fromIterable(Sentence.OF_RESIDENT))
+                                .concatWith(last);
+                    case NEIGHBOUR ->
+                        first.concatWith(Flux.fromIterable(Sentence.OF_NEIGHBOUR))
+                                .concatWith(last);
                     case REPAIRER ->
                         Mono.justOrEmpty(phones.find(cookie))
                                 .flatMap(repairer::newestJob)

@@ -45,7 +45,8 @@ class EnglishIT {
 
         assertThat(emma.event("CLICK", "查进度")).contains("has been accepted");
 
-wang.resolves(number(), "New bulb"); assertThat(push("is resolved")).contains("New bulb", "How did we do?", "Very satisfied");
+        wang.resolves(number(), "New bulb");
+        assertThat(push("is resolved")).contains("New bulb", "How did we do?", "Very satisfied");
         assertThat(emma.taps("rate:" + number() + ":5", "Very satisfied")).startsWith("Thank you for rating");
         assertThat(tickets.each("status")).containsExactly("closed");
     }

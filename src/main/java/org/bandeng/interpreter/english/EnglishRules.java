@@ -239,14 +239,7 @@ public final class EnglishRules {
     }
 
     private EnglishCommand addition(KnownTicket ticket) {
-        PlaceMatch place = tickets()
-                .filter(other -> ticket.place().isEmpty()
-                        && other.placeId() != null
-                        && said.has("same-place")
-                        && other.isInTalk())
-                .findFirst()
-                .map(other -> other.locate(words()).place())
-                .orElseGet(() -> said.placeNear(ticket));
+        PlaceMatch place = placeFor(ticket);
         boolean moves = place.isOne()
                 && !ticket.isWithin(place.one().name())
                 && (ticket.placeId() == null
@@ -260,6 +253,17 @@ public final class EnglishRules {
         return ticket.isOwn() && (moves || !words.script().isEmpty() || words.today())
                 ? new EnglishCommand(ticket.urgent() ? Kind.ALARM : Kind.UPDATE, ticket.number(), words)
                 : new EnglishCommand(Kind.NOTE, ticket.number(), words());
+    }
+
+    private PlaceMatch placeFor(KnownTicket ticket) {
+        return tickets()
+                .filter(other -> ticket.place().isEmpty()
+                        && other.placeId() != null
+                        && said.has("same-place")
+                        && other.isInTalk())
+                .findFirst()
+                .map(other -> other.locate(words()).place())
+                .orElseGet(() -> said.placeNear(ticket));
     }
 
     private EnglishCommand newReport() {

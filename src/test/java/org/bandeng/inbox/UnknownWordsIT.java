@@ -18,7 +18,7 @@ class UnknownWordsIT extends TownStories {
     private final TestResident auntLi = TestResident.of(program);
 
     @ParameterizedTest
-    @ValueSource(strings = {"我心里好害怕", "我妈不吃了", "Something is wrong with my neighbour"})
+    @ValueSource(strings = {"我心里好害怕", "我妈不吃了", "Mon voisin ne va pas bien"})
     void unknownWordsWaitInTheQueue(String words) throws Exception {
         assertThat(auntLi.says(words)).contains("工作人员", "119", "120", "110");
 
@@ -31,6 +31,14 @@ class UnknownWordsIT extends TownStories {
         assertThat(auntLi.says(words)).isNotEmpty().doesNotContain("119");
 
         assertThat(queue()).doesNotContain("等待人工");
+    }
+
+    @Test
+    void unknownEnglishWordsWaitInTheQueue() throws Exception {
+        assertThat(auntLi.says("Something is wrong with my neighbour"))
+                .contains("asked our staff", "119", "120", "110");
+
+        assertThat(queue()).contains("等待人工", "Something is wrong with my neighbour");
     }
 
     @Test

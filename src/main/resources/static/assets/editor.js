@@ -65,6 +65,9 @@ async function check() {
       return editor.addLineWidget(line, create('div', { className: 'finding', textContent: item.lastElementChild.textContent }));
     });
   });
+  // A mistake may lie below a long list of examples. The text must not move while the author types.
+  const first = all('#problems [data-line]').find(isHere);
+  if (first && !editor.hasFocus()) { editor.scrollTo(0, editor.heightAtLine(first.dataset.line - 3, 'local')); }
 }
 
 let pause;

@@ -25,7 +25,7 @@ stories:
     turns:
       - resident: the light in building 3 is broken
         opens: { category: lighting, place: 幸福里3号楼 }
-        bot: [/^Thank you/, /^Which unit/]
+        bot: [/^Thank you/, /^Where exactly/]
       - resident: unit 2, room 501
         does: [AddToTicket, LocateTicket]
         bot: [/^Thank you/]
@@ -76,7 +76,7 @@ stories:
     on: english
     given: { english.step: remark, ticket.number: "1013", ticket.status: resolved }
     turns:
-      - bot: [/added that/, /^To rate the work/]
+      - bot: [/added that.*not fixed/]
 
   - case: 打分以后说的话
     on: english
@@ -107,4 +107,4 @@ stories:
     turns:
       - resident: I smell gas in building 3, unit 2
         opens: { category: emergency, place: 幸福里3号楼2单元 }
-        bot: [/^Get everybody outside/, /ticket/]
+        bot: [/^Get everybody outside/, /ticket/, /^The place/]

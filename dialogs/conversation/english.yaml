@@ -46,10 +46,7 @@ steps:
       - end:
   - when: english.step == "remark"
     then:
-      - say: Thank you, I have added that to ticket {ticket.number}.
-      - when: ticket.status == "resolved"
-        then:
-          - say: To rate the work, reply 1 to 5 (5 is best). If the problem remains, write "not fixed".
+      - say: Thank you, I have added that to ticket {ticket.number}. If the problem remains, write "not fixed".
       - end:
   - when: english.step == "rating" && !low
     then:
@@ -68,13 +65,14 @@ steps:
   # 剩下的是 report、alarm 和 update。
   - when: english.step == "alarm"
     then:
-      - set: about
-        to: 'ticket.place == "" ? "" : " (" + ticket.place + ")"'
       - when: ticket.told
         then:
-          - say: "I am alerting our staff: ticket {ticket.number}{about}. Do not wait for them."
+          - say: "I am alerting our staff: ticket {ticket.number}. Do not wait for them."
         otherwise:
-          - say: I have opened ticket {ticket.number}{about}, but cannot reach our staff right now.
+          - say: I have opened ticket {ticket.number}, but cannot reach our staff right now.
+      - when: ticket.place != ""
+        then:
+          - say: "The place: {ticket.place}."
     otherwise:
       - say: Thank you. {ticket.line}
   - when: office.night_phone != "" && (english.step == "alarm" || ticket.today)
@@ -89,7 +87,7 @@ steps:
     then:
       - when: '!located'
         then:
-          - say: Which unit is it in, or where exactly?
+          - say: Where exactly is it? Please add the unit, building or estate.
             as: question
           - end:
       - when: english.step == "report"

@@ -106,12 +106,13 @@ public record LanguageChoice(Situation situation, Message message) {
         return !message.place().named() && message.text().codePoints().limit(1).anyMatch(Character::isIdeographic);
     }
 
-    /** An alarm that has begun in Chinese goes on so, and a lift's display may say FIRE. */
+    /** An alarm that has begun in Chinese goes on so, and a lift's display may say FIRE. Whoever asks with 吗 can read the question back. */
     private boolean isChineseAlarm(EnglishMessage said) {
         return situation
                         .openAlarm()
                         .filter(alarm -> !PlainText.isForeign(alarm.words()))
                         .isPresent()
+                || message.text().endsWith("吗")
                 || (said.text().words().size() == 1
                         && isInChineseTalk()
                         && !message.alarm().isEmpty());

@@ -8,11 +8,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.dialog.Script;
-import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 
-/** Checks what a release changes against the one before it. Pure. */
+/** Checks what a release changes against the one before it. */
 final class ChangeChecker {
 
     private static final Pattern MENU_CLICK = Pattern.compile("click: *+[\"']?([^\\n,}#\"']+)");
@@ -24,7 +23,7 @@ final class ChangeChecker {
      *
      * @throws ProblemsException if there are errors
      */
-    static void check(DialogRelease next, DialogRelease before) {
+    static void check(DialogRelease next, DialogRelease before, RecentChecks recent) {
         // The author of the script gets the problem here, and not as one of menu.yaml.
         MENU_CLICK
                 .matcher(next.texts().getOrDefault("menu.yaml", ""))
@@ -51,7 +50,7 @@ final class ChangeChecker {
                                 .isEmpty())
                 .map(Script::name)
                 .collect(Collectors.toSet());
-        List<Problem> problems = changed.isEmpty() ? List.of() : newProblems(next, before, changed);
+        List<Problem> problems = changed.isEmpty() ? List.of() : newProblems(next, before, changed, recent);
         if (!problems.isEmpty()) {
             throw new ProblemsException(problems);
         }
@@ -65,9 +64,9 @@ final class ChangeChecker {
     }
 
     /** An update may leave a mistake in a published script. It must not keep staff from publishing other files. */
-    private static List<Problem> newProblems(DialogRelease next, DialogRelease before, Set<String> changed) {
-        List<Problem> problems = new ArrayList<>(
-                ScriptChecker.checkChanged(next.scripts(), changed).problems());
+    private static List<Problem> newProblems(
+            DialogRelease next, DialogRelease before, Set<String> changed, RecentChecks recent) {
+        List<Problem> problems = new ArrayList<>(recent.of(next, changed).problems());
         Predicate<Problem> untouched = problem -> {
             String file = problem.file().replaceFirst(".*/", "");
             return Objects.equals(next.texts().get(file), before.texts().get(file));
@@ -77,8 +76,7 @@ final class ChangeChecker {
                 .map(problem -> problem.file().replaceFirst(".*/", "").replace(".yaml", ""))
                 .collect(Collectors.toSet());
         if (!suspects.isEmpty()) {
-            List<Problem> known =
-                    ScriptChecker.checkChanged(before.scripts(), suspects).problems();
+            List<Problem> known = recent.of(before, suspects).problems();
             problems.removeIf(untouched.and(
                     problem -> known.stream().anyMatch(old -> kindOf(old).equals(kindOf(problem)))));
         }

@@ -10,12 +10,14 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.DueJob;
+import org.bandeng.dialog.check.ScriptCheckReport;
 import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogFolder;
@@ -43,6 +45,7 @@ public class DialogPublisher {
     private final LearnedExamplesSource staffCorrections;
     private final ObjectProvider<ReleaseCheck> checks;
     private final Clock clock;
+    private final RecentChecks recentChecks = new RecentChecks();
 
     /** Checks and trains drafts one at a time, so that a CPU core stays free for residents. */
     private static final Scheduler DRAFTS = Schedulers.newBoundedElastic(1, 100, "drafts", 60, true);
@@ -121,7 +124,7 @@ public class DialogPublisher {
      */
     public Mono<DialogRelease> checkDraft(String file, String text) {
         return parseDraft(file, text)
-                .doOnNext(next -> ChangeChecker.check(next, dialogs.release()))
+                .doOnNext(next -> ChangeChecker.check(next, dialogs.release(), recentChecks))
                 .map(next -> next.withLearned(dialogs.taught()));
     }
 
@@ -129,6 +132,11 @@ public class DialogPublisher {
     public Mono<DialogRelease> parseDraft(String file, String text) {
         return Mono.fromCallable(() -> DialogRelease.of(dialogs.layout(), textsWith(file, text)))
                 .subscribeOn(DRAFTS);
+    }
+
+    /** Checks one script of a parsed draft, and those that lead to it. Blocks, unless the same draft was checked a moment ago. */
+    public ScriptCheckReport checkScript(DialogRelease draft, String name) {
+        return recentChecks.of(draft, Set.of(name));
     }
 
     /** Throws a {@link ProblemsException} if the current text is not the revision that the edit was based on. */
@@ -250,7 +258,7 @@ public class DialogPublisher {
     /** Parses and checks the files. */
     private DialogRelease parseAndCheck(Map<String, String> texts) {
         DialogRelease next = DialogRelease.of(dialogs.layout(), texts);
-        ChangeChecker.check(next, dialogs.release());
+        ChangeChecker.check(next, dialogs.release(), recentChecks);
         checks.forEach(check -> check.verify(next));
         return next;
     }

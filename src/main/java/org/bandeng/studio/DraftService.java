@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
@@ -19,7 +18,6 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Step;
 import org.bandeng.dialog.check.ScriptCheckReport;
-import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.directory.importer.FileDirectory;
@@ -55,7 +53,7 @@ public class DraftService {
                 .map(release -> {
                     Optional<Script> script =
                             release.scripts().named(nameOf(file)).filter(found -> DialogFiles.isScript(file));
-                    ScriptCheckReport report = ScriptChecker.checkChanged(release.scripts(), Set.of(nameOf(file)));
+                    ScriptCheckReport report = publisher.checkScript(release, nameOf(file));
                     List<Problem> unfinished = unfinished(file, text, release);
                     return new ScriptCheckReport(
                             Stream.concat(report.problems().stream(), unfinished.stream())

@@ -24,6 +24,8 @@ final class BranchingVariables {
     private static final Pattern TEXT = Pattern.compile("\"([^\"\\\\]*)\"|'([^'\\\\]*)'");
     private static final Pattern COMPARISON = Pattern.compile(
             "(?:^|(?<=\\(|&& |\\|\\| ))([a-z][a-z0-9_.]*+) [=!]= \"([^\"\\\\]*+)\"(?=$|\\)| &&| \\|\\|)");
+    private static final Pattern MATCH =
+            Pattern.compile("(?<![\\w.])([a-z][a-z0-9_.]*)\\.matches\\(\"([^\"\\\\]*+)\"\\)");
     private static final Pattern NUMBER = Pattern.compile("(?<![\\w.\"])([0-9]{1,9})(?![\\w.\"])");
 
     private final Map<String, Set<String>> literals = new HashMap<>();
@@ -56,7 +58,7 @@ final class BranchingVariables {
 
     private void collectLiterals(Expression expression) {
         Set<String> said = new LinkedHashSet<>();
-        Matcher text = TEXT.matcher(withoutComparisons(expression));
+        Matcher text = TEXT.matcher(without(MATCH, without(COMPARISON, expression.source())));
         while (text.find()) {
             said.add(text.group(1) != null ? text.group(1) : text.group(2));
         }
@@ -71,9 +73,9 @@ final class BranchingVariables {
                 .addAll(said));
     }
 
-    /** Gives the text of a plain comparison to its variable alone. Other variables would multiply the states with it. */
-    private String withoutComparisons(Expression expression) {
-        return COMPARISON.matcher(expression.source()).replaceAll(comparison -> {
+    /** Gives the text of a plain comparison or match to its variable alone. Other variables would multiply the states with it. */
+    private String without(Pattern form, String source) {
+        return form.matcher(source).replaceAll(comparison -> {
             literals.computeIfAbsent(comparison.group(1), key -> new LinkedHashSet<>())
                     .add(comparison.group(2));
             return "";

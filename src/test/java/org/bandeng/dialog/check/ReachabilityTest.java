@@ -47,6 +47,14 @@ class ReachabilityTest {
         assertThat(findings(steps.formatted(GARAGE))).singleElement().asString().contains("never reached");
     }
 
+    @Test
+    void eachVariableIsTriedWithItsOwnPattern() {
+        String steps =
+                "[{ when: 'request.matches(\"灯\") && community.name.matches(\"里\")', then: [{ end: }] }, { say: 好 }]";
+
+        assertThat(findings(steps)).singleElement().asString().contains("gets no answer here", "灯");
+    }
+
     private static List<String> findings(String steps) {
         Map<String, String> texts = new HashMap<>(SHIPPED);
         texts.put("trial.yaml", "dialog: trial\ntitle: 试试\npurpose: 试试\nowner: 测试\nstart: [试试看]\nsteps: " + steps);

@@ -25,7 +25,7 @@ class EnglishReportsTest {
 
     @Test
     void aDangerInUnknownWordsReachesAPerson() {
-        assertThat(talk.say("A worker touched the charger cable and cannot let go")
+        assertThat(talk.say("A worker touched the charger cable and is frozen stiff")
                         .reply())
                 .contains("120 (ambulance)");
         assertThat(talk.done).contains(new DialogAction.HandOver());

@@ -42,7 +42,7 @@ final class RowDoubts {
             + "|[0-9]{1,2}月[0-9]{1,2}日?[-—~～至][0-9月]{1,5}日";
 
     private static final Pattern NAMES_HOLIDAY = Pattern.compile(HOLIDAY);
-    private static final Pattern ONLY_HOLIDAY = Pattern.compile("仅?(?:" + HOLIDAY + ")(?:节|期间|假期|值班)*");
+    private static final Pattern ONLY_HOLIDAY = Pattern.compile("仅?(?:" + HOLIDAY + ")(?:节|期间|假期|值班)*+");
     private static final Pattern USUAL_DAYS = Pattern.compile("工作日|日常|平时|含|除外");
     private static final Pattern ROTA = Pattern.compile("[值排带]班|值守|轮值");
     private static final Pattern DATE_HEADER = Pattern.compile("(?:值班|排班|带班|值守)?(?:日期?|时间)");

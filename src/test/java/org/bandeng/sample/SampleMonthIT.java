@@ -120,6 +120,7 @@ class SampleMonthIT {
         assertThat(office.page("/inbox/figures/month").select(".paper h1").text())
                 .contains("虚构");
         assertThat(office.page("/inbox").select("#sample-offer")).isEmpty();
+        assertThat(office.page("/inbox").select("#sandbox a").eachAttr("href")).contains("/inbox/setup/sandbox");
     }
 
     @Test

@@ -20,6 +20,7 @@ public final class EnglishSigns {
             new EnglishSigns(WordFiles.read("understanding/danger-english.yaml", WordLists.class));
 
     private final Map<Hazard, Pattern> signs = new LinkedHashMap<>();
+    private final Map<String, Pattern> spellings = new LinkedHashMap<>();
     private final Pattern everyday;
     private final Pattern absent;
     private final Pattern past;
@@ -28,6 +29,8 @@ public final class EnglishSigns {
     /** The keys of the signs are names, because a map of enum constants would lose the order of the file. */
     private record WordLists(
             List<String> people,
+            List<String> body,
+            Map<String, List<String>> spellings,
             Map<String, List<String>> signs,
             List<String> everyday,
             List<String> absent,
@@ -36,7 +39,10 @@ public final class EnglishSigns {
 
     private EnglishSigns(WordLists lists) {
         lists.signs.forEach((hazard, words) -> signs.put(
-                Hazard.valueOf(hazard), Pattern.compile(anyOf(words).replace("PERSON", anyOf(lists.people)))));
+                Hazard.valueOf(hazard),
+                Pattern.compile(
+                        anyOf(words).replace("PERSON", anyOf(lists.people)).replace("BODY", anyOf(lists.body)))));
+        lists.spellings.forEach((word, others) -> spellings.put(word, Pattern.compile(anyOf(others))));
         everyday = Pattern.compile(anyOf(lists.everyday));
         absent = Pattern.compile(anyOf(lists.absent) + " $");
         past = Pattern.compile(anyOf(lists.past));
@@ -71,6 +77,9 @@ public final class EnglishSigns {
                 .replaceAll("[!?;:。\\n]+", ". ")
                 .replaceAll("[^a-z0-9,.]+", " ")
                 .replace("can not", "cannot");
+        for (Map.Entry<String, Pattern> word : SHIPPED.spellings.entrySet()) {
+            text = word.getValue().matcher(text).replaceAll(word.getKey());
+        }
         return SHIPPED.everyday.matcher(text.strip()).replaceAll("_");
     }
 

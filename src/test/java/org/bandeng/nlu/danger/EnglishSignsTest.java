@@ -29,6 +29,31 @@ class EnglishSignsTest {
             my father had surgery last week and is not breathing | CARDIAC_ARREST
             my baby is burning up and having a seizure | ILLNESS
             SOS | GENERAL
+            I can't find a pulse | CARDIAC_ARREST
+            my toddler drank drain cleaner | POISONING
+            the whole place reeks of propane | GAS
+            we had charcoal hotpot indoors and everyone is drowsy | CARBON_MONOXIDE
+            my roomate is unconcious | ILLNESS
+            trapped in elevater | LIFT
+            someone drowning in canal | DROWNING
+            grandpa has a dumpling stuck in his throat | CHOKING
+            hot oil went all over my arm | BURN
+            my 3 year old is gone | MISSING
+            A worker touched the charger cable and cannot let go | LIVE_WIRE
+            Grandma fell in the bathroom and can't get up | WOUND
+            My daughter slipped and she hit her head | WOUND
+            My baby is choking her lips are blue | CHOKING
+            My son swallowed a magnet and is choking | CHOKING
+            The water heater gave my husband an electric shock, he is unconscious | LIVE_WIRE
+            The boiler is on fire and I feel dizzy | FIRE
+            The water heater is broken and the landlord is not responding |
+            I live on the ground floor and the lift is not moving |
+            Grandma has gone shopping |
+            My water bill is rising fast |
+            my son fell out the window | WOUND
+            My mother with Alzheimer is missing | MISSING
+            weeds are strangling the roses |
+            the ant population has exploded |
             the fire door does not close |
             the emergency light is broken |
             this is not an emergency |

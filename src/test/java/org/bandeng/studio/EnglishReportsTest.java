@@ -23,6 +23,25 @@ class EnglishReportsTest {
         assertThat(talk.say("my father is not breathing").reply()).contains("Call 119", "Call 120", "chest");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "The lift is broken, my daughter is still in it, she is crying",
+        "We are stuck in the elevator, building 3 unit 2, now there is smoke coming in"
+    })
+    void peopleInALiftKeepTheirWarning(String first, String second, String third) {
+        talk.say(first);
+        talk.say(second);
+
+        assertThat(talk.say(third).reply()).contains("Do not force the doors");
+    }
+
+    @Test
+    void wordsAboutAChildBringTheNumbersAgain() {
+        talk.say("I locked myself out");
+
+        assertThat(talk.say("my baby is alone inside").reply()).contains("119 (fire)");
+    }
+
     @Test
     void aDangerInUnknownWordsReachesAPerson() {
         assertThat(talk.say("A worker touched the charger cable and is frozen stiff")

@@ -122,6 +122,10 @@ public final class EnglishRules {
                                     && !said.place().named()
                             ? earlier.orElseThrow().locate(words())
                             : report(true);
+            if (together.isPresent() && said.hazard().isEmpty()) {
+                // Staff and the later advice need both messages, because neither tells the danger alone.
+                words = words.withText(earlier.orElseThrow().words() + ". " + words.text());
+            }
             return new EnglishCommand(Kind.ALARM, "", words).withHazards(List.of(hazard.code()));
         });
     }
@@ -337,7 +341,11 @@ public final class EnglishRules {
         Hazard leading = message.after(alarm().get().triage()).hazard();
         Optional<Hazard> further = said.hazard()
                 .filter(other -> other != Hazard.GENERAL && !other.kind().equals(leading.kind()));
-        return step.withHazards(Stream.concat(Stream.of(leading), further.stream())
+        // Whatever else happens, people in a lift must not force their way out.
+        Optional<Hazard> trapped = EnglishSigns.in(alarm().get().words()).filter(Hazard.LIFT::equals);
+        return step.withHazards(Stream.of(Optional.of(leading), further, trapped)
+                .flatMap(Optional::stream)
+                .distinct()
                 .map(Hazard::code)
                 .toList());
     }

@@ -72,17 +72,73 @@ topic-rated-low: “{title}”，{count} 分，记下了。对不起，没让您
 topic-rated-reopened: “{title}”，{count} 分，记下了。对不起，没让您满意。您报的那件事已经重新打开，会有人接着办。
 topic-responsibility: 按支部、业委会、物业说好的分工，“{text}”归{name}管。出了问题直接跟我说在哪里、怎么了，我转给他们。
 
+# 居民用自己的话问、说。问什么都先答现在到哪一步：topic-state 开头的几句拼成两行，填在 {list} 里。
+topic-state-open: “{title}”还在商量，没有定。
+topic-state-decided: “{title}”，{name}最后定的是：{summary}。
+topic-state-done: “{title}”有结果了：{note}。
+topic-state-carried-out: |-
+  “{title}”，{name}最后定的是：{summary}。
+  结果：{note}。
+topic-state-item-done: "{text}（办好了）"
+topic-state-item-explained: "{text}（已经答复）"
+topic-state-item-struck: "{text}（不办了）"
+topic-state-meeting: "{time}在{place}开会。"
+topic-state-met: 开会的时间是{time}，在{place}。
+topic-state-poll: 投票{due}截止，{note}。
+topic-state-counted: 投票已经截止。{text}。
+topic-asked: |-
+  {list}
+  您问的也转给召集人了。
+topic-noted: 您的话转给“{title}”的召集人了。
+topic-noted-publish: 您的意见转给召集人了。想让邻居们也看到，回复“公开”，不写名字。
+topic-noted-rating: 您的话转给召集人了。愿意给“{title}”打个分的话，回复 1 到 5，5 是非常满意。
+topic-publish-words: 公开/公开吧/可以公开/那就公开吧
+topic-published: 放进“{title}”的讨论里了，不写名字。
+topic-not-published: 这句话没能公开，不过召集人看得到。
+
 # 来不来开会。-words 结尾的是一字不差就直接办的说法；meeting-yes 和 meeting-no 只在刚收到邀请时算数。
 meeting-coming-words: 我来开会/我去开会/我要来开会/我要去开会/我会来开会/好的我来开会/我参会/我参加会议/我来参加会议
 meeting-yes-words: 我来/我去/我会来/我会去/我能来/能来/能去/我参加/参加/好的我来/算我一个/一定到/一定来/准时到/准时参加
 meeting-not-coming-words: 不来开会/不来开会了/我不来开会了/不去开会了/我不去开会了/开会来不了/开会来不了了/开会去不了/开会去不了了
 meeting-no-words: 不来/不去/我不来/我不去/来不了/去不了/我来不了/我去不了/不参加/没空/没时间
+meeting-ask: |-
+  {time}在{place}商量“{title}”，您来不来？
+  1. “我来开会”
+  2. “不来开会”
+meeting-noted-ask: |-
+  您的话转给召集人了。跟您确认一下，{time}在{place}的会：
+  1. “我来开会”
+  2. “不来开会”
+topic-attendance-options: |-
+  我来开会/来/去/能来/参加
+  不来开会/不来/不去/不来了/不去了/来不了/去不了/不参加
 meeting-expected: 好的，“{title}”算上您了：{time}，{place}。到了跟我说一声“我到了”；临时有事，回复“不来开会了”。
 meeting-excused: |-
   好的，“{title}”这次会就不等您了，谢谢您告诉我。
   <a href="{page}">有想法，点这里说一说</a>
 meeting-none: 我这里没查到您那一片还没开的会。已经到会场了，请回复“我到了”；想看大家在商量什么，回复“议题”。
 meeting-not-expected: 好的，没关系。接下来的会，名单里没有算上您。
+
+# 拿不准是不是投票，先问，不记票。
+poll-confirm: “{title}”，您是想选“{text}”，对吗？回复“对”才记上这一票。
+poll-confirm-reason: “{title}”，您是想选“{text}”，对吗？回复“对”就记上这一票，您刚才的话放进讨论，不写名字。
+poll-which: |-
+  这一票还没有记。您选哪个？请回个数字：
+  {options}
+poll-noted: |-
+  您的话召集人看得到，票还没有记。要投票，请回个数字：
+  {options}
+poll-noted-voted: 记下了，召集人看得到。您刚才选的还算数，想改请回复“改票”。
+poll-noted-publish: 记下了，召集人看得到；愿意不写名字给邻居看，回复“公开”。您投的票还算数，想改请回复“改票”。
+poll-unchanged: |-
+  您刚才选的还算数。想改，请回个数字：
+  {options}
+poll-asked: |-
+  {list}
+  您问的也转给召集人了。想好了，回复“投票”。
+poll-asked-voted: |-
+  {list}
+  您刚才选的还算数，问的话也转给召集人了。
 
 # 投票以后
 poll-counted: |-
@@ -145,6 +201,13 @@ meeting-decided: |-
   散会了，“{title}”到会 {count} 位。定下的事都派了单：
   {summary}
 meeting-awaits-poll: 散会了，“{title}”到会 {count} 位。表决还没有截止，或者没有照原样通过，定下的事先不派单。请到议题页面的“决定”里核对。
+topic-close-poll: |-
+  散会了，“{title}”到会 {count} 位。投票跟居民说的是{due}截止，现在派单就得提前截止。您看怎么办？
+  {options}
+topic-close-poll-options: |-
+  现在截止并派单/现在截止/提前截止/截止/截止吧/派单/派单吧
+  等投票截止/等/等等/再等等/先不/不截止/先不截止/继续投
+meeting-poll-stays: 投票照旧，还没有派单。会上定下的事留在议题页面的“决定”里，到时候在那里派。
 meeting-timed-out: “{title}”开了四个小时，我先当作散会了，您后面发的话不再记进纪要。会上定下的事还没有派单，要派就发“开会”，再发“散会”。
 
 # 调解、协商，只对参加的人说
@@ -161,6 +224,19 @@ negotiation-invited: 社区想请您指导一次{name}。回复“协商”查�
 negotiation-meeting: "{name}“{title}”约在{time}，{place}，请您来。"
 negotiation-code-used: 这个码已经用过了，或者协商已经结束。请找给您码的工作人员。
 negotiation-stated: 记在“{title}”里了，只有主持的人看得到。要是您说的是别的事，比如报修，回复“别的事”。
+negotiation-not-meant-options: 别的事/是别的事/这是别的事/另外的事/报修/我要报修
+negotiation-asked: |-
+  各方说好的是：{summary}
+  约在{time}，{place}见面。
+  您的话转给“{title}”的主持人了，对方看不到。要是您说的是别的事，回复“别的事”。
+negotiation-stated-terms: |-
+  您的话转给主持人了，对方看不到。下面的内容现在不算您确认，请一字一句看清楚：
+  {summary}
+  想好了再回复“同意”或者“不同意”，不着急。
+  要是“{text}”是要报修，回复“别的事”，我另外登记。
+negotiation-stated-confirmed: |-
+  您的话转给主持人了，对方看不到。您先前的确认还算数；想收回，请回复“不同意”。
+  要是“{text}”是要报修，回复“别的事”，我另外登记。
 negotiation-photo: 照片存到“{title}”里了，只有主持的人看得到。
 negotiation-share: |-
   记在“{title}”里了。要作为您的方案给对方看吗？
@@ -200,7 +276,7 @@ negotiation-terms: |-
 negotiation-terms-options: |-
   同意/确认/我确认/就这样/就这么办
   不同意/不行/不接受
-negotiation-confirmed: 您确认了。等各方都确认，我告诉您。
+negotiation-confirmed: 您确认了。等各方都确认才算数，回复“协商”看到哪一步。
 negotiation-complete: 您确认了，谢谢您。
 negotiation-refused: 好的，这份内容不算数，接着谈。哪里要改，您直接说，主持人看得到。
 negotiation-outdated: 这份内容已经改过，或者不用再确认了。回复“协商”看最新的。
@@ -221,7 +297,6 @@ negotiation-entry-confirmed: 在微信里确认了协议。
 negotiation-entry-refused: 不同意协议。
 negotiation-entry-withheld: 不同意把自己说的方案给对方看。
 negotiation-entry-share-unclear: 问到能不能给对方看，本人没有明确同意，说的是：
-negotiation-entry-conditional: 同意，但是有条件，没有算作确认：
 negotiation-entry-kept: 回访：都做到了。
 negotiation-entry-broken: 回访：没有做到。
 

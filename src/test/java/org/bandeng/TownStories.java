@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
+import org.bandeng.conversation.correction.ForcedModel;
 import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
@@ -74,7 +75,7 @@ public abstract class TownStories {
         }
         TestProgram started = TestProgram.start(
                 PreparedData.directory(),
-                List.of(MutableClock.Months.class),
+                List.of(MutableClock.Months.class, ForcedModel.class),
                 TestEnvironment.arguments(
                         "--bandeng.wechat.compatible=true",
                         "--bandeng.wechat.api-base-url=" + weChat.address(),

@@ -148,6 +148,13 @@ public record MessageContext(
                         || placeIn(words).isPresent());
     }
 
+    /** Returns whether a text may report a problem, even without a place. */
+    public boolean mayBeReport(String words) {
+        String masked = reader.mask(words);
+        return AnswerPatterns.describesProblem(masked)
+                || release().soundsLikeReport(reader.understanding().categories(masked));
+    }
+
     /** Returns the script of a text's category, if the model is at least so sure of it. */
     public Optional<Script> categoryOf(String words, double probability) {
         return reader.understanding().categories(reader.mask(words)).stream()

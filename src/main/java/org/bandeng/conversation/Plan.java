@@ -130,6 +130,15 @@ public record Plan(
                                         .isChinese()));
     }
 
+    /** Returns the decision that will most likely run. Few questions turn out to be about an earlier topic. */
+    public Decision likely() {
+        return decisions.stream()
+                .filter(decision -> decision.each(GeneralCommand.Feature.class)
+                        .noneMatch(feature -> feature.name().equals(GeneralCommand.Feature.EARLIER_TOPIC)))
+                .findFirst()
+                .orElseThrow();
+    }
+
     public String storyOf(Decision decision) {
         return stories.get(decisions.indexOf(decision));
     }

@@ -78,6 +78,7 @@ public record TextPlanner(
     Mono<Plan> planForwarded(MessageContext context, String words) {
         return situations
                 .apply(context)
+                .map(TextPlanner::withoutTopic)
                 .flatMap(loaded -> plan(
                         context,
                         without(
@@ -103,6 +104,14 @@ public record TextPlanner(
                 situation,
                 message,
                 Stream.concat(exact.stream(), guesses.stream()).toList()));
+    }
+
+    /** The topic would take the words back as its subject. */
+    private static Situation withoutTopic(Situation situation) {
+        Situation.Latest latest = situation.latest();
+        return latest != null && latest.question() != null && latest.question().isAboutTopic()
+                ? situation.withLatest(null)
+                : situation;
     }
 
     private static Situation without(OpenQuestion.Source source, Situation situation) {

@@ -66,7 +66,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
 
     /** Returns whether a text shares a two-character word with a question's options or subject. */
     public boolean isMentionedIn(String text) {
-        String words = normalize(text).replaceAll("小区|社区|是否|什么|怎么|我们|[0-9]+号?楼?", " ");
+        String words = withoutGeneralWords(text);
         String asked = question.context()
                 + question.options().stream().map(ChatQuestion.Option::caption).toList();
         return !question.context().isEmpty()
@@ -76,18 +76,36 @@ public record OptionReader(ChatQuestion question, Recency recency) {
                                 .anyMatch(pair -> !pair.contains(" ") && asked.contains(pair)));
     }
 
+    static String withoutGeneralWords(String text) {
+        return normalize(text).replaceAll("小区|社区|是否|什么|怎么|我们|[0-9]+号?楼?", " ");
+    }
+
+    static boolean hasStance(String text) {
+        return has(STANCE, text);
+    }
+
+    static boolean negates(String text) {
+        return has(NEGATION, text);
+    }
+
+    /** Returns whether a text names options by their numbers alone: 我选第二个, 1和3. */
+    static boolean hasOnlyNumbers(String text) {
+        String words = core(normalize(text));
+        return has(NUMBER, words) && NUMBER.matcher(words).replaceAll("").matches("[和跟与只]*");
+    }
+
     /** Whether 同意 or 反对 is among the options. */
     public boolean takesStance() {
         return question.options().stream().anyMatch(option -> has(STANCE, option.caption()));
     }
 
-    /** Returns whether a text is just the number or a wording of the first option, apart from polite words. */
-    public boolean isExactlyFirst(String text) {
+    /** Returns whether a text is just the number or a wording of an option, apart from polite words. */
+    public boolean isExactly(String value, String text) {
         String words = normalize(text).replaceAll("^(?:好的?)?(?:我们?)?也?|谢谢$", "");
-        return words.equals("1")
+        return words.equals(value)
                 || question.options().stream()
-                        .limit(1)
-                        .flatMap(first -> first.wordings().stream())
+                        .filter(option -> option.value().equals(value))
+                        .flatMap(option -> option.wordings().stream())
                         .map(OptionReader::normalize)
                         .anyMatch(each -> each.equals(words) || each.equals(normalize(text)));
     }
@@ -199,6 +217,10 @@ public record OptionReader(ChatQuestion question, Recency recency) {
     }
 
     private Optional<String> byNumber(String digit) {
+        // A topic's lone option is shown without a number, so a digit is meant for its poll.
+        if (question.isAboutTopic() && question.options().size() == 1) {
+            return Optional.empty();
+        }
         int index = ChineseNumerals.parse(digit) - 1;
         return question.options().stream().skip(index).findFirst().map(ChatQuestion.Option::value);
     }
@@ -305,7 +327,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
         return found.size() == 1 ? Optional.of(found.get(0).value()) : Optional.empty();
     }
 
-    private static boolean isNegative(ChatQuestion.Option option) {
+    static boolean isNegative(ChatQuestion.Option option) {
         return has(NEGATIVE_OPTION, option.caption());
     }
 
@@ -314,7 +336,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
         return words.chars().allMatch(sign -> plain.indexOf(sign) >= 0);
     }
     /** Returns the subject of a text, without stance, filler and negation words. */
-    private static String core(String words) {
+    static String core(String words) {
         return NEGATION.matcher(
                         FILLER.matcher(STANCE.matcher(words).replaceAll("")).replaceAll(""))
                 .replaceAll("");

@@ -38,7 +38,7 @@ public record Situation(
         List<KnownTicket> tickets,
         @Nullable Emergency emergency,
         String asked,
-        @Nullable Latest latest) {
+        @With @Nullable Latest latest) {
 
     public Situation {
         questions = List.copyOf(questions);

@@ -61,7 +61,7 @@ class FormerEventHandler implements ScriptOverride {
                 && !context.isInDialog()
                 && !context.mayBeForStaff(plan.situation())
                 && plan.situation().reported().isEmpty();
-        List<Command> commands = plan.decisions().get(0).commands();
+        List<Command> commands = plan.likely().commands();
         return asks && commands.size() == 1 && commands.get(0) instanceof DialogCommand.Start start
                 ? events.ofDoubt(start.request(), notifications.text(Notice.of("former-neither")), context)
                 : Optional.empty();

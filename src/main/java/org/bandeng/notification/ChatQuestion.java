@@ -1,5 +1,6 @@
 package org.bandeng.notification;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -95,6 +96,22 @@ public record ChatQuestion(
     public ChatQuestion askedAgainAfter(String words) {
         return new ChatQuestion(command, subject, type, options, context, followUp, words, category);
     }
+    /** Returns whether a topic, its poll or a mediation asks it. The command's name says so, also in what earlier releases stored. */
+    @JsonIgnore
+    public boolean isAboutTopic() {
+        return command.startsWith("topic-") || isPoll() || isAboutMediation();
+    }
+
+    @JsonIgnore
+    public boolean isPoll() {
+        return command.startsWith("poll");
+    }
+
+    @JsonIgnore
+    public boolean isAboutMediation() {
+        return command.startsWith("negotiation-");
+    }
+
     /** Whether it stays open after an answer. */
     public boolean continuous() {
         return type == Type.STATEMENTS || type == Type.DICTATION;

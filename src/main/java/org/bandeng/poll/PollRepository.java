@@ -97,6 +97,10 @@ public class PollRepository implements PersonalDataStore, ParticipationSource {
                 where v.poll_id = $1 and (household = $2 or resident_id = $3) order by resident_id is distinct from $3""", poll.id(), household, resident);
     }
 
+    public Mono<Boolean> hasVoted(Poll poll, ResidentId resident) {
+        return voter(poll, "", resident).hasElement();
+    }
+
     Mono<Long> countBallots(Poll poll) {
         return sql.queryFirst(Long.class, "select count(*) from poll_ballot where poll_id = $1", poll.id());
     }

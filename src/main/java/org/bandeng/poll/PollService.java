@@ -82,6 +82,13 @@ public class PollService {
                 .flatMap(Vote::refused)
                 .switchIfEmpty(Mono.defer(() -> count(poll, resident, options, directory)))));
     }
+    /** Returns whether a resident can vote, if need be after giving their address. */
+    public Mono<Boolean> asks(Poll poll, Resident resident, PlaceDirectory directory) {
+        return refusal(poll, resident, directory)
+                .map(why -> why == Outcome.ADDRESS_NEEDED)
+                .defaultIfEmpty(true);
+    }
+
     /** Says why a resident cannot vote; empty if they can. */
     public Mono<Outcome> refusal(Poll poll, Resident resident, PlaceDirectory directory) {
         if (!poll.isOpen(clock.instant())) {

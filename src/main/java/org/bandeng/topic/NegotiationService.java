@@ -42,6 +42,9 @@ public class NegotiationService implements JobHandler {
     /** The notice and the chat command that ask an author, for the mediator, whether a statement may be shown. */
     public static final String SHARE_REQUEST = "negotiation-share-request";
 
+    /** Names a message of a mediation that asks nothing, and is the subject of a party's words all the same. */
+    public static final String NEWS = "negotiation-news";
+
     private static final Duration FOLLOW_UP_AFTER = Duration.ofDays(30);
 
     private final TopicRepository topics;
@@ -178,7 +181,7 @@ public class NegotiationService implements JobHandler {
         Notice agreed = notices.notice("negotiation-agreed", topic);
         return scheduler
                 .schedule(FOLLOW_UP, topic.id(), clock.instant().plus(FOLLOW_UP_AFTER))
-                .then(notices.announce(topic, agreed))
+                .then(notices.announce(topic, agreed.asking(ChatQuestion.opinion(NEWS, topic.id(), topic.keywords()))))
                 .then(notices.toConvenor(topic, agreed))
                 .then(topics.setDecision(topic.id(), DECIDED, topic.decision()));
     }

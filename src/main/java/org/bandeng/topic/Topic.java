@@ -58,6 +58,11 @@ public record Topic(
         return !closed && status != Status.PROPOSED && status != Status.DECLINED;
     }
 
+    /** Returns the words by which a message is seen to be about it. */
+    public String keywords() {
+        return (title + "\n" + decision).strip();
+    }
+
     public boolean isActive() {
         return status == Status.OPEN || status == Status.DECIDED;
     }

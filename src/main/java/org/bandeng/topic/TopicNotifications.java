@@ -33,6 +33,12 @@ public class TopicNotifications {
     /** The chat command that takes votes. */
     public static final String VOTE = "poll";
 
+    /** The chat command that takes an opinion. An invitation asks it. */
+    public static final String COMMENT = "topic-comment";
+
+    /** Names a message that asks nothing, and is the subject of the next words all the same. */
+    public static final String NEWS = "topic-news";
+
     /** The chat command that the QR code of a poster runs. */
     public static final String POSTER = "topic-poster";
 
@@ -96,6 +102,10 @@ public class TopicNotifications {
         return notifications.text(notice("poster-meeting", topic));
     }
 
+    public static ChatQuestion newsOf(Topic topic) {
+        return ChatQuestion.of(ChatQuestion.Type.NONE, NEWS, topic.id()).withContext(topic.keywords());
+    }
+
     public static ChatQuestion questionOf(Poll poll) {
         return ChatQuestion.of(
                         poll.multiple() ? ChatQuestion.Type.MULTIPLE_CHOICE : ChatQuestion.Type.SINGLE_CHOICE,
@@ -113,12 +123,14 @@ public class TopicNotifications {
                 && !topic.closed()
                 && !topic.decision().isEmpty()) {
             return notice("topic-carried-out", topic)
-                    .asking(ChatQuestion.of(ChatQuestion.Type.RATING, "topic-rating", topic.id()));
+                    .asking(ChatQuestion.of(ChatQuestion.Type.RATING, "topic-rating", topic.id())
+                            .withContext(topic.keywords()));
         }
         return notice("topic-" + topic.status().name().toLowerCase(Locale.ROOT), topic);
     }
     /** Notifies everybody whom the topic concerns, unless its three notifications are used up. Reporters come first. */
-    Mono<Void> announce(Topic topic, Notice notice) {
+    Mono<Void> announce(Topic topic, Notice news) {
+        Notice notice = news.question() == null && !topic.closed() ? news.asking(newsOf(topic)) : news;
         if (topic.closed()) {
             return notifications.send(participants.of(topic.id()).mapNotNull(Participant::residentId), notice);
         }
@@ -150,17 +162,16 @@ public class TopicNotifications {
     /** Tells the convenor in WeChat, with a link into the inbox. */
     public Mono<Void> toConvenor(Topic topic, Notice notice) {
         return notifications
-                .sendToStaff(
-                        topic.convenorId(),
-                        notice.with(
-                                "page",
-                                address.get()
-                                        .map(here -> here + "/inbox/topics/" + topic.id())
-                                        .orElse("")))
+                .sendToStaff(topic.convenorId(), notice.with("page", inboxPage(topic)))
                 .then();
     }
 
-    private String format(Instant time) {
+    /** Returns the address of the topic in the inbox; empty without a public address. */
+    public String inboxPage(Topic topic) {
+        return address.get().map(here -> here + "/inbox/topics/" + topic.id()).orElse("");
+    }
+
+    public String format(Instant time) {
         return ChineseDates.format(LocalDateTime.ofInstant(time, clock.getZone()));
     }
 

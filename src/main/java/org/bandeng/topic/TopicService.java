@@ -107,7 +107,12 @@ public class TopicService implements JobHandler {
                             .map(poll -> notices.question(topic, poll))
                             .switchIfEmpty(Mono.just(notices.notice(
                                                     topic.closed() ? "negotiation-meeting" : "topic-meeting", topic)
-                                            .asking(ChatQuestion.opinion("topic-comment", topic.id(), topic.title())))
+                                            .asking(ChatQuestion.opinion(
+                                                    topic.closed()
+                                                            ? NegotiationService.NEWS
+                                                            : TopicNotifications.COMMENT,
+                                                    topic.id(),
+                                                    topic.title())))
                                     .filter(invitation -> moved))
                             .flatMap(notice -> notices.announce(topic, notice)));
         });
@@ -159,9 +164,9 @@ public class TopicService implements JobHandler {
     @Transactional
     public Mono<Long> comment(long id, ResidentId resident, TopicEntry.Kind kind, String option, String words) {
         return topics.entries(id)
-                .filter(entry -> resident.equals(entry.residentId()))
+                .filter(entry -> resident.equals(entry.residentId()) && entry.kind() != TopicEntry.Kind.FEEDBACK)
                 .count()
-                .filter(count -> !words.isBlank() && count < MOST_COMMENTS)
+                .filter(count -> !words.isBlank() && (kind == TopicEntry.Kind.FEEDBACK || count < MOST_COMMENTS))
                 .flatMap(count -> topics.addEntry(id, kind, resident, option, words, null));
     }
     /**

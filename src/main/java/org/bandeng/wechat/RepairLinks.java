@@ -2,7 +2,6 @@ package org.bandeng.wechat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,7 +14,7 @@ import org.bandeng.wechat.webhook.PassiveReply;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes the repairs under a receipt, and the offer of 另一件事, tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
+ * Makes the repairs under a receipt, the offer of 另一件事 and the answers to an invitation tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
  *
  * <p>A tap arrives as a text with the link's id in {@code bizmsgmenuid}. WeChat does not document such links.
  */
@@ -27,6 +26,9 @@ public class RepairLinks {
 
     /** Other characters would need an escaping in the address, and WeChat is not known to undo any. */
     private static final Pattern SAFE = Pattern.compile("[\\p{L}0-9]{1,20}");
+
+    /** The lists whose first wording becomes a link wherever a text quotes it. */
+    private static final List<String> QUOTED = List.of(Repair.OTHER_MATTER, "meeting-coming", "meeting-not-coming");
 
     private final WeChatProperties properties;
     private final NoticeSource texts;
@@ -41,10 +43,11 @@ public class RepairLinks {
                 .map(repair -> repair.caption(texts))
                 .filter(SAFE.asMatchPredicate())
                 .collect(Collectors.toSet());
-        Optional<String> apart = texts.words(Repair.OTHER_MATTER).words().stream()
-                .findFirst()
-                .filter(words -> SAFE.matcher(words).matches() && text.contains("“" + words + "”"));
-        if (apart.isEmpty() && captions.stream().noneMatch(text::contains)) {
+        List<String> quoted = QUOTED.stream()
+                .flatMap(list -> texts.words(list).words().stream().limit(1))
+                .filter(words -> SAFE.matcher(words).matches() && text.contains("“" + words + "”"))
+                .toList();
+        if (quoted.isEmpty() && captions.stream().noneMatch(text::contains)) {
             return text;
         }
         String id = ticketIn(text);
@@ -53,9 +56,11 @@ public class RepairLinks {
                     List<String> words = List.of(line.split(Repair.SEPARATOR, -1));
                     return captions.containsAll(words)
                             ? links(words, id)
-                            : apart.map(quoted ->
-                                            line.replace("“" + quoted + "”", "“" + links(List.of(quoted), id) + "”"))
-                                    .orElse(line);
+                            : quoted.stream()
+                                    .reduce(
+                                            line,
+                                            (rest, each) -> rest.replace(
+                                                    "“" + each + "”", "“" + links(List.of(each), id) + "”"));
                 })
                 .collect(Collectors.joining("\n"));
         return linked.getBytes(StandardCharsets.UTF_8).length <= PassiveReply.MAX_BYTES ? linked : text;

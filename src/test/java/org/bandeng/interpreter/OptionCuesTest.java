@@ -37,7 +37,7 @@ class OptionCuesTest {
         "同意吗, false"
     })
     void onlyPoliteWordsMaySurroundTheFirstOption(String words, boolean first) {
-        assertThat(POLL.isExactlyFirst(words)).isEqualTo(first);
+        assertThat(POLL.isExactly("1", words)).isEqualTo(first);
     }
 
     private static OptionReader question(String subject, String... captions) {

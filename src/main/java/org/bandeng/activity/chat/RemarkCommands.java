@@ -9,13 +9,11 @@ import org.bandeng.activity.ActivityNotices;
 import org.bandeng.activity.ActivityRepository;
 import org.bandeng.activity.ActivityService;
 import org.bandeng.activity.Announcements;
-import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatFeature;
-import org.bandeng.conversation.history.Remarks;
-import org.bandeng.nlu.privacy.PersonalData;
+import org.bandeng.conversation.command.RemarkService;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +28,9 @@ class RemarkCommands implements ChatFeature {
     private final Announcements announcements;
     private final ActivityRepository activities;
     private final ActivityNotices notices;
-    private final Remarks remarks;
+    private final RemarkService remarks;
     private final NotificationService notifications;
-    private final ResidentRepository residents;
+
     private final PublicAddress address;
 
     /** @param page the path of the page that lists its remarks */
@@ -86,16 +84,8 @@ class RemarkCommands implements ChatFeature {
                         "/inbox/activities/" + id));
     }
 
-    /** The bot keeps the conversation, so that the resident can still sign up. Without an author, all staff are asked. */
     private Mono<Void> passOn(Sent sent, String words, MessageContext context) {
-        Notice push = Notice.of("notice-remark")
-                .with("title", sent.title)
-                // By this, the push is erased with the resident.
-                .with("sender", context.sender().value())
-                .with("note", PersonalData.remove(words))
-                .with("page", address.get().map(here -> here + sent.page).orElse(""));
-        return remarks.add(sent.subject, sent.author, context.messageId())
-                .then(notifications.sendToStaff(sent.author, push))
-                .then(sent.author == null ? residents.handOver(context.sender()) : Mono.empty());
+        String page = address.get().map(here -> here + sent.page).orElse("");
+        return remarks.passOn(new RemarkService.About(sent.subject, sent.title, sent.author, page), words, context);
     }
 }

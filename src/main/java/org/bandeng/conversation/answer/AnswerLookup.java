@@ -71,7 +71,7 @@ public class AnswerLookup {
             return Mono.just(plan);
         }
         // A later decision runs only if a feature declines the first. Mostly it does not, so a quotation has to do.
-        List<Command> forModel = mayAskOutside ? commandsOf(plan.decisions().get(0)) : List.of();
+        List<Command> forModel = mayAskOutside ? commandsOf(plan.likely()) : List.of();
         // A transaction has one connection.
         int atOnce = mayAskOutside ? questions.size() : 1;
         return documents
@@ -138,8 +138,7 @@ public class AnswerLookup {
                         && side.questions().contains(new AskedQuestion(enquiry.words(), AskedQuestion.Topic.COST)));
         String opening = plan.situation()
                 .dialogQuestion()
-                .filter(open ->
-                        plan.decisions().get(0).commands().stream().noneMatch(DialogCommand.Start.class::isInstance))
+                .filter(open -> plan.likely().commands().stream().noneMatch(DialogCommand.Start.class::isInstance))
                 .map(OpenQuestion.OfDialog::opening)
                 .orElse(plan.text());
         Enquiry.AboutTicket report = new Enquiry.AboutTicket("cost", opening, Map.of());

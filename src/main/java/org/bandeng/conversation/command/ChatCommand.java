@@ -94,6 +94,11 @@ public record ChatCommand(String name, @Nullable Reader reader, Set<Flag> flags,
         return new ChatCommand(command + GeneralCommand.Feature.NOTE, null, with(Flag.SPOKEN, flags), action);
     }
 
+    /** Creates the command for a question without a subject that the office has no standard answer to. */
+    public static ChatCommand forEarlierTopic(Action action) {
+        return of(GeneralCommand.Feature.EARLIER_TOPIC, action, Flag.SPOKEN);
+    }
+
     /** Creates a command for a text that needs no model, such as a code. */
     public static ChatCommand exact(String name, Reader reader, Action action, Flag... flags) {
         return new ChatCommand(name, reader, with(Flag.SPOKEN, flags), action);

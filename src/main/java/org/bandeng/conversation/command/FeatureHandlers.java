@@ -209,7 +209,9 @@ public class FeatureHandlers implements CommandHandlers {
         // An open dialog repeats its question, unless the reply needs an answer itself.
         boolean alone = command.hasFlag(ChatCommand.Flag.URGENT)
                 || command.hasFlag(ChatCommand.Flag.PICTURES)
-                || (question != null && (!question.followUp() || question.type() == ChatQuestion.Type.TEXT));
+                || (question != null
+                        && question.type() != ChatQuestion.Type.NONE
+                        && (!question.followUp() || question.type() == ChatQuestion.Type.TEXT));
         return (command.hasFlag(ChatCommand.Flag.CONFIDENTIAL) || notice.confidential()
                         ? questions.seal(context)
                         : Mono.<Void>empty())

@@ -10,6 +10,7 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.notification.ChatQuestion;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Finds the open questions of features, and how recent each is. */
@@ -45,6 +46,14 @@ public class FeatureQuestions {
             }
             return all;
         });
+    }
+
+    /** Returns the questions after which nothing has been said. */
+    public Flux<ChatQuestion> justAsked(MessageContext context) {
+        return of(context, Instant.EPOCH)
+                .flatMapIterable(open -> open)
+                .filter(open -> open.recency() == OpenQuestion.Recency.ADJACENT)
+                .map(OpenQuestion.OfFeature::question);
     }
 
     /** Returns whether no dialog, survey or staff member has asked anything since this question. */

@@ -172,6 +172,14 @@ public sealed interface GeneralCommand extends Command {
         /** Ends the name of the command that takes the words which stay with the feature's last message. */
         public static final String NOTE = "-note";
 
+        /** The command that answers a question which names a topic, although that is no longer the subject. */
+        public static final String EARLIER_TOPIC = "topic-earlier";
+
+        /** Gives words to the message that asked a question. The ending is {@link #QUESTION} or {@link #NOTE}. */
+        public static Feature about(ChatQuestion asked, String ending, String words) {
+            return new Feature(asked.command() + ending, Trigger.LEARNED, asked.subject(), words, asked.context(), "");
+        }
+
         /** Returns whether it takes words that stay with the feature's last message. */
         public boolean takesNote() {
             return name.endsWith(NOTE);
@@ -206,7 +214,7 @@ public sealed interface GeneralCommand extends Command {
             implements GeneralCommand {
 
         public static AnswerFeature of(OpenQuestion.OfFeature asked, OptionReader.Match match, String words) {
-            boolean verbatim = match.value().equals("1") && new OptionReader(asked).isExactlyFirst(words);
+            boolean verbatim = match.value().equals("1") && new OptionReader(asked).isExactly("1", words);
             return new AnswerFeature(asked.question(), match.value(), match.comment(), words, verbatim);
         }
 

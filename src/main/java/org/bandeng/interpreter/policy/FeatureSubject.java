@@ -12,7 +12,6 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.notification.ChatQuestion;
 
 /**
  * Keeps words with the feature's message that is their subject. A question is put to the feature first, then to the office's
@@ -22,6 +21,7 @@ record FeatureSubject(Turn turn, Clause said, Subject.OfFeature subject) {
 
     static Turn apply(Turn turn) {
         return turn.subject() instanceof Subject.OfFeature about
+                        && !about.question().isAboutTopic()
                         && !turn.takesOffer()
                         && !turn.readings().isSettled()
                         && turn.decision() instanceof Decision.Execute
@@ -51,14 +51,7 @@ record FeatureSubject(Turn turn, Clause said, Subject.OfFeature subject) {
     }
 
     private Decision toFeature(String ending) {
-        ChatQuestion asked = subject.question();
-        return Decision.of(new GeneralCommand.Feature(
-                asked.command() + ending,
-                GeneralCommand.Feature.Trigger.LEARNED,
-                asked.subject(),
-                said.text(),
-                asked.context(),
-                ""));
+        return Decision.of(GeneralCommand.Feature.about(subject.question(), ending, said.text()));
     }
 
     private static boolean asks(Command command) {

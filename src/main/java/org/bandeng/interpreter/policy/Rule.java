@@ -19,6 +19,7 @@ public enum Rule implements Coded {
     MAYBE_REPORT(Scope.LEARNED, turn -> new ReadingRules(turn).asReport()),
 
     ALARM(Scope.ALL, DangerRules::new, DangerRules::alarm),
+    PLAIN_ANSWER(Scope.ALL, PlainAnswers::new, PlainAnswers::apply),
     THRESHOLD(Scope.GUESS, ThresholdRule::new, ThresholdRule::apply),
     STATED_RATING(Scope.GUESS, StatedRating::new, StatedRating::apply),
     CONFIRMATION(Scope.ALL, ConfirmationRules::new, ConfirmationRules::confirm),
@@ -50,6 +51,7 @@ public enum Rule implements Coded {
     STORY(Scope.GUESSED_MATTER, StoryRule::new, StoryRule::apply),
     OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
     FEATURE_SUBJECT(Scope.ALL, FeatureSubject::apply),
+    TOPIC_SUBJECT(Scope.ALL, TopicSubject::apply),
     UNKNOWN_WORDS(Scope.ALL, UnknownWords::new, UnknownWords::apply),
     UNSURE_WORDS(Scope.GUESSED_MATTER, UnsureWords::new, UnsureWords::apply),
     ALARM_GUARD(Scope.ALL, AlarmGuard::apply);

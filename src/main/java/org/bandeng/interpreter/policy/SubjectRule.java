@@ -196,6 +196,11 @@ record SubjectRule(
 
     /** Returns whether the words read like a report of their own. */
     boolean suggestsOther() {
+        if (subject instanceof Subject.OfFeature feature && feature.question().isAboutTopic()) {
+            // Most opinions resemble a report, and a mediation's receipt has a hint of its own.
+            return (said.statesFault() || (said.hasAddress() && said.isReport()))
+                    && !feature.question().isAboutMediation();
+        }
         if (!(subject instanceof Subject.OfTicket about) || about.ours()) {
             return true;
         }

@@ -151,6 +151,7 @@ record ThresholdRule(Turn turn, Readings readings) {
 
         return enquiry
                 || command.is(TAKING_DOWN)
+                || (command instanceof GeneralCommand.Feature feature && feature.takesNote())
                 || turn.isChosen()
                 || readings.probabilityOf(each -> alike.contains(each.getClass())) >= needed(command);
     }

@@ -22,6 +22,7 @@ import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.OptionReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.TopicAnswer;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -114,7 +115,11 @@ public record ExactCommands(Situation situation, Message message) {
     private Optional<Command> chosenOption() {
         String text = message.text();
         List<OpenQuestion.OfFeature> open = featureQuestions();
-        boolean mentionsOne = open.stream().anyMatch(question -> new OptionReader(question).isMentionedIn(text));
+        boolean mentionsOne = open.stream()
+                // A topic's receipt repeats its title, but offers nothing to choose.
+                .filter(question -> !question.question().isAboutTopic()
+                        || question.question().isPoll())
+                .anyMatch(question -> new OptionReader(question).isMentionedIn(text));
         for (OpenQuestion.OfFeature question : open) {
             OptionReader reader = new OptionReader(question);
             if (question.question().unclear() != null
@@ -128,14 +133,27 @@ public record ExactCommands(Situation situation, Message message) {
                         "",
                         ""));
             }
-            Optional<OptionReader.Match> match = reader.match(text)
-                    .filter(found -> found.comment().isEmpty())
+            Optional<OptionReader.Match> match = toTopic(reader)
+                    .or(() -> reader.match(text).filter(found -> found.comment().isEmpty()))
                     .filter(found -> !mentionsOne || reader.isMentionedIn(text) || reader.takesStance());
             if (match.isPresent()) {
                 return Optional.of(GeneralCommand.AnswerFeature.of(question, match.get(), text));
             }
         }
         return Optional.empty();
+    }
+
+    /** A party's no may give its reason. The words would otherwise be taken as a statement, and the terms would stand. */
+    private Optional<OptionReader.Match> toTopic(OptionReader reader) {
+        ChatQuestion asked = reader.question();
+        return !asked.isAboutTopic()
+                ? Optional.empty()
+                : new TopicAnswer(reader, message.text())
+                        .plain()
+                        .filter(found -> found.comment().isEmpty()
+                                || (asked.isAboutMediation()
+                                        && found.value().equals("2")
+                                        && message.alarm().isEmpty()));
     }
 
     private List<Interpretation> typed() {

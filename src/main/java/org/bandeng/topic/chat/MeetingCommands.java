@@ -29,6 +29,7 @@ import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.data.ValidationException;
 import org.bandeng.interpreter.OpenQuestion.Recency;
 import org.bandeng.interpreter.OptionReader;
+import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.poll.Poll;
 import org.bandeng.poll.PollRepository;
@@ -60,6 +61,9 @@ class MeetingCommands implements ChatFeature {
     private static final Pattern GUESTS =
             Pattern.compile("(?:签到|到会|到场|来)(?:的人?有|的|了|人员)?[:：\\s]+(.+)|(?:今天来了|(?:到会|到场|来)的人?还?有)(.+)");
 
+    /** Takes the chair's answer to whether a poll ends early. */
+    private static final String CLOSE_POLL = "topic-close-poll";
+
     private final MeetingService meetings;
     private final TopicService service;
     private final TopicRepository topics;
@@ -76,6 +80,7 @@ class MeetingCommands implements ChatFeature {
         return List.of(
                 ChatCommand.learned("meeting-open", this::start),
                 ChatCommand.of(MeetingService.MINUTES, this::minutes, CONFIDENTIAL, PICTURES),
+                ChatCommand.of(CLOSE_POLL, this::closePoll),
                 ChatCommand.of(
                         "meeting",
                         (arguments, context) -> signIn(
@@ -86,7 +91,11 @@ class MeetingCommands implements ChatFeature {
                         "sign-in",
                         (arguments, context) -> signIn(
                                 topics.meetingToday()
-                                        .filter(topic -> context.home() == null || context.livesAt(topic.placeId())),
+                                        .filter(topic -> context.home() == null || context.livesAt(topic.placeId()))
+                                        // Before the meeting, the model takes 我七点到 for an arrival.
+                                        .filter(topic -> topic.chairId() != null
+                                                || !topic.awaitsMeeting(clock.instant())
+                                                || context.release().notices().isListed("sign-in", arguments.words())),
                                 context)));
     }
 
@@ -118,11 +127,7 @@ class MeetingCommands implements ChatFeature {
                                 && (subject.isEmpty() || topic.title().contains(subject))
                                 && place.map(named -> context.directory().contains(topic.placeId(), named.id()))
                                         .orElse(true))
-                        .filterWhen(topic -> chair.id().equals(topic.convenorId())
-                                ? Mono.just(true)
-                                : responsibility
-                                        .isResponsible(chair, topic.placeId(), context.directory())
-                                        .map(has -> has && !topic.closed()))
+                        .filterWhen(topic -> mayChair(chair, topic, context))
                         .sort(Comparator.comparing(topic -> !chair.id().equals(topic.convenorId())))
                         .next()
                         .switchIfEmpty(Mono.justOrEmpty(place)
@@ -130,6 +135,14 @@ class MeetingCommands implements ChatFeature {
                                 .flatMap(named -> open(words, subject, named, chair, context)))
                         .flatMap(topic -> meetings.start(topic.id(), chair.id()))
                         .defaultIfEmpty(Notice.of("meeting-where")));
+    }
+
+    private Mono<Boolean> mayChair(StaffMember member, Topic topic, MessageContext context) {
+        return member.id().equals(topic.convenorId())
+                ? Mono.just(true)
+                : responsibility
+                        .isResponsible(member, topic.placeId(), context.directory())
+                        .map(has -> has && !topic.closed());
     }
 
     private Mono<Topic> open(String words, String subject, Place place, StaffMember chair, MessageContext context) {
@@ -249,7 +262,33 @@ class MeetingCommands implements ChatFeature {
                 .filter(poll -> poll.audience() == Poll.Audience.MEETING)
                 .flatMap(poll -> service.closePoll(poll.id()))
                 .then(meetings.end(topic.id()))
-                .then(meetings.resolutions(topic, chair))
+                .then(polls.openOf(topic.id()))
+                .filter(poll -> !poll.binding() && poll.isOpen(clock.instant()))
+                .filterWhen(poll ->
+                        topics.entries(topic.id(), TopicEntry.Kind.RESOLUTION).hasElements())
+                .flatMap(poll -> counting(CLOSE_POLL, topic)
+                        .map(reply -> reply.with("due", notices.format(poll.closesAt()))
+                                .asking(ChatQuestion.choice(CLOSE_POLL, poll.id()))))
+                .switchIfEmpty(Mono.defer(() -> handOut(topic, chair)));
+    }
+
+    /** Deciding ends the poll, although residents were told that they have more time. */
+    private Mono<Notice> closePoll(Arguments arguments, MessageContext context) {
+        return staff.findByResident(context.sender())
+                .filter(member -> member.role() != StaffMember.Role.VIEWER)
+                .flatMap(chair -> polls.find(arguments.number())
+                        .filter(poll -> !poll.closed())
+                        .flatMap(poll -> topics.find(poll.topicId()))
+                        .flatMap(topic -> mayChair(chair, topic, context)
+                                .flatMap(allowed -> allowed
+                                                && arguments.option() == 1
+                                                && arguments.comment().isEmpty()
+                                        ? handOut(topic, chair)
+                                        : Mono.just(Notice.of("meeting-poll-stays")))));
+    }
+
+    private Mono<Notice> handOut(Topic topic, StaffMember chair) {
+        return meetings.resolutions(topic, chair)
                 .flatMap(actionItems -> actionItems.isEmpty()
                         ? counting("meeting-ended", topic)
                         : polls.ofTopic(topic.id())

@@ -1,22 +1,23 @@
 package org.bandeng.topic.chat;
 
 import java.time.Clock;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.conversation.command.FeatureQuestions;
-import org.bandeng.interpreter.OpenQuestion;
+import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.poll.Poll;
 import org.bandeng.poll.PollRepository;
 import org.bandeng.topic.Participant;
 import org.bandeng.topic.ParticipantRepository;
 import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicEntry;
 import org.bandeng.topic.TopicNotifications;
 import org.bandeng.topic.TopicRepository;
 import org.springframework.stereotype.Component;
@@ -30,6 +31,9 @@ import reactor.core.publisher.Mono;
 @Component
 @RequiredArgsConstructor
 class MeetingReplyCommands implements ChatFeature {
+
+    /** Takes one of the two answers that the bot has offered. */
+    static final String ATTENDANCE = "topic-attendance";
 
     private final TopicRepository topics;
     private final ParticipantRepository participants;
@@ -48,9 +52,14 @@ class MeetingReplyCommands implements ChatFeature {
                 // 我来 may answer anything, so it counts only right after the invitation.
                 ChatCommand.learned("meeting-yes", (arguments, context) -> justInvitedTo(context)
                         .flatMap(topic -> accept(topic, context))),
-                ChatCommand.learned("meeting-not-coming", (arguments, context) -> decline(context)
+                ChatCommand.learned("meeting-not-coming", (arguments, context) -> invitedOrExpected(context)
+                        .flatMap(topic -> decline(topic, context))
                         .defaultIfEmpty(Notice.of("meeting-not-expected"))),
-                ChatCommand.learned("cannot-come", (arguments, context) -> decline(context)),
+                ChatCommand.learned("cannot-come", (arguments, context) -> cannotCome(arguments.words(), context)),
+                ChatCommand.of(ATTENDANCE, (arguments, context) -> topics.find(arguments.number())
+                        .filter(this::takesReplies)
+                        .filterWhen(topic -> notices.concerns(topic, context.resident(), context.directory()))
+                        .flatMap(topic -> arguments.option() == 1 ? accept(topic, context) : decline(topic, context))),
                 ChatCommand.learned("meeting-no", (arguments, context) -> justInvitedTo(context)
                         .flatMap(topic -> decline(topic, context))));
     }
@@ -58,21 +67,65 @@ class MeetingReplyCommands implements ChatFeature {
     private Mono<Notice> accept(Topic topic, MessageContext context) {
         return participants
                 .add(topic.id(), Participant.Role.EXPECTED, context.sender(), context.homeName())
-                .thenReturn(notices.notice("meeting-expected", topic));
+                .thenReturn(notices.notice("meeting-expected", topic).asking(TopicNotifications.newsOf(topic)));
     }
 
-    private Mono<Notice> decline(MessageContext context) {
+    /** Only a listed phrase declines. The model's guess is asked about. */
+    private Mono<Notice> cannotCome(String words, MessageContext context) {
+        return invitedOrExpected(context)
+                .flatMap(topic -> context.release().notices().isListed("cannot-come", words)
+                        ? decline(topic, context)
+                        : Mono.just(question("meeting-ask", topic)));
+    }
+
+    private Mono<Topic> invitedOrExpected(MessageContext context) {
         return justInvitedTo(context)
                 .switchIfEmpty(comingMeetings(context)
-                        .filterWhen(topic -> participants
-                                .of(topic.id(), Participant.Role.EXPECTED)
-                                .any(each -> context.sender().equals(each.residentId())))
-                        .next())
-                .flatMap(topic -> decline(topic, context));
+                        .filterWhen(topic -> isExpected(topic, context))
+                        .next());
+    }
+
+    private Mono<Boolean> isExpected(Topic topic, MessageContext context) {
+        return participants.of(topic.id(), Participant.Role.EXPECTED).any(each -> context.sender()
+                .equals(each.residentId()));
+    }
+
+    /**
+     * Offers the two answers after words that may have been one. Returns empty if there is no reason to ask.
+     *
+     * @param opinion whether the words are about the matter itself
+     */
+    Mono<Notice> ask(Topic topic, String words, boolean opinion, MessageContext context) {
+        return isExpected(topic, context)
+                .filter(any -> takesReplies(topic))
+                .filterWhen(expected -> mayAnswer(topic, words, context)
+                        ? Mono.just(true)
+                        : questions
+                                .justAsked(context)
+                                .all(asked -> !asked.command().equals(ATTENDANCE))
+                                .map(first -> first && !expected && !opinion))
+                .map(any -> question("meeting-noted-ask", topic));
+    }
+
+    /** Returns whether the words hold one of the phrases that answer an invitation. */
+    boolean mayAnswer(Topic topic, String words, MessageContext context) {
+        return takesReplies(topic)
+                && Stream.of("meeting-yes", "meeting-no", "meeting-open")
+                        .anyMatch(
+                                list -> context.release().notices().words(list).occursIn(words));
+    }
+
+    private Notice question(String name, Topic topic) {
+        return notices.notice(name, topic)
+                .asking(ChatQuestion.choice(ATTENDANCE, topic.id())
+                        .withContext(topic.keywords())
+                        .asFollowUp());
     }
 
     private Mono<Notice> decline(Topic topic, MessageContext context) {
-        return participants.excuse(topic.id(), context.sender()).thenReturn(notices.notice("meeting-excused", topic));
+        return participants
+                .excuse(topic.id(), context.sender())
+                .thenReturn(notices.notice("meeting-excused", topic).asking(TopicNotifications.newsOf(topic)));
     }
 
     /** Returns the meetings that the resident may come to, the next one first. */
@@ -82,16 +135,17 @@ class MeetingReplyCommands implements ChatFeature {
                 .sort(Comparator.comparing(topic -> Objects.requireNonNull(topic.meetingAt())));
     }
 
-    /** Finds the topic whose invitation is the last thing that was said. */
+    /** Finds the topic that the last message was about. */
     private Mono<Topic> justInvitedTo(MessageContext context) {
         return questions
-                .of(context, Instant.EPOCH)
-                .flatMapIterable(open -> open)
-                .filter(question -> question.recency() == OpenQuestion.Recency.ADJACENT)
-                .concatMap(asked -> switch (asked.question().command()) {
-                    case "topic-comment" -> Mono.just(asked.question().subject());
-                    case TopicNotifications.VOTE ->
-                        polls.find(asked.question().subject()).map(Poll::topicId);
+                .justAsked(context)
+                .concatMap(asked -> switch (asked.command()) {
+                    case TopicNotifications.COMMENT, TopicNotifications.NEWS, TopicCommands.OPINION, ATTENDANCE ->
+                        Mono.just(asked.subject());
+                    case TopicNotifications.VOTE, PollCommands.CONFIRM ->
+                        polls.find(asked.subject()).map(Poll::topicId);
+                    case TopicCommands.NOT_MEANT ->
+                        topics.entry(asked.subject()).map(TopicEntry::topicId);
                     default -> Mono.<Long>empty();
                 })
                 .concatMap(topics::find)

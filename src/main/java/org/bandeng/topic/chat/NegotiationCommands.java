@@ -6,6 +6,8 @@ import static org.bandeng.conversation.command.ChatCommand.Flag.SCANNED;
 import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 import static org.bandeng.topic.Participant.Role.MEMBER;
 import static org.bandeng.topic.Participant.Role.PARTY;
+import static org.bandeng.topic.chat.PartyStatements.SHARE;
+import static org.bandeng.topic.chat.PartyStatements.STATEMENT;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,10 +37,8 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class NegotiationCommands implements ChatFeature, ConfidentialSenders {
 
-    private static final String STATEMENT = "negotiation-statement";
-    private static final String SHARE = "negotiation-share";
-
     private final NegotiationService service;
+    private final PartyStatements statements;
     private final TopicRepository topics;
     private final ParticipantRepository participants;
     private final TopicNotifications notices;
@@ -60,10 +60,10 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
                         CONFIDENTIAL,
                         SCANNED),
                 ChatCommand.of(STATEMENT, this::state, CONFIDENTIAL, PICTURES),
-                ChatCommand.of(SHARE, this::share, CONFIDENTIAL),
+                ChatCommand.of(SHARE, this::share, CONFIDENTIAL, ChatCommand.Flag.STRICT),
                 ChatCommand.of(NegotiationService.SHARE_REQUEST, this::share, CONFIDENTIAL, ChatCommand.Flag.STRICT),
                 ChatCommand.of(NegotiationService.TERMS, this::confirm, CONFIDENTIAL, ChatCommand.Flag.STRICT),
-                ChatCommand.of(NegotiationService.FOLLOW_UP, this::followUp, CONFIDENTIAL));
+                ChatCommand.of(NegotiationService.FOLLOW_UP, this::followUp, CONFIDENTIAL, ChatCommand.Flag.STRICT));
     }
 
     @Override
@@ -126,7 +126,7 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
                         LinkedHashMap::new)
                 .map(offers -> notices.notice(notice, topic).with("list", offers.values()));
     }
-    /** An amount may be a party's secret limit. The other side sees it only if the party says so. */
+
     private Mono<Notice> state(Arguments arguments, MessageContext context) {
         String words = arguments.words();
         if (context.isReport(words) && words.matches("[^我他她赔]*(?:号楼|单元|楼道|电梯|路灯)[^我他她赔]*")) {
@@ -136,36 +136,7 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
                 .filter(topic -> topic.closed()
                         && (topic.status() == Topic.Status.OPEN
                                 || topic.isActive() && !arguments.comment().isEmpty()))
-                .flatMap(
-                        topic -> participants.find(topic.id(), context.sender()).flatMap(participant -> {
-                            if (participant.role() == PARTY
-                                    && topic.status() == Topic.Status.OPEN
-                                    && !topic.decision().isEmpty()
-                                    && !words.isEmpty()) {
-                                return participants
-                                        .confirm(topic.id(), participant.id(), false)
-                                        .then(note(participant, "negotiation-entry-conditional", words))
-                                        .then(service.question(topic));
-                            }
-                            boolean offer = participant.role() == PARTY
-                                    && topic.status() == Topic.Status.OPEN
-                                    && TopicEntry.namesAmount(words);
-                            Notice reply = notices.notice(
-                                    words.isEmpty() ? "negotiation-photo" : offer ? SHARE : "negotiation-stated",
-                                    topic);
-                            return topics.addEntry(
-                                            topic.id(),
-                                            TopicEntry.Kind.STATEMENT,
-                                            context.sender(),
-                                            participant.name(),
-                                            words,
-                                            words.isEmpty() ? context.media() : null)
-                                    .map(entry -> words.isEmpty()
-                                            ? reply
-                                            : reply.asking(
-                                                    ChatQuestion.choice(offer ? SHARE : TopicCommands.NOT_MEANT, entry)
-                                                            .asFollowUp()));
-                        }));
+                .flatMap(topic -> statements.take(topic, words, context));
     }
 
     private Mono<Notice> share(Arguments arguments, MessageContext context) {
@@ -225,9 +196,8 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
         return topics.entry(arguments.number())
                 .flatMap(terms -> party(terms.topicId(), context))
                 .flatMap(party -> (conditional
-                                ? note(party, "negotiation-entry-conditional", arguments.comment())
-                                        .then(topics.find(party.topicId()))
-                                        .flatMap(service::question)
+                                ? topics.find(party.topicId())
+                                        .flatMap(topic -> statements.take(topic, arguments.comment(), context))
                                 : service.answer(party.topicId(), party.id(), arguments.number(), agrees)
                                         .delayUntil(topic -> note(
                                                 party,
@@ -246,6 +216,11 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
 
     private Mono<Notice> followUp(Arguments arguments, MessageContext context) {
         boolean kept = arguments.option() == 1;
+        if (kept && !arguments.comment().isEmpty()) {
+            // 钱给了，管子还没修 does not say that all was done.
+            return topics.find(arguments.number())
+                    .flatMap(topic -> statements.take(topic, arguments.comment(), context));
+        }
         return party(arguments.number(), context)
                 .flatMap(party ->
                         note(party, kept ? "negotiation-entry-kept" : "negotiation-entry-broken", arguments.comment()))

@@ -6,6 +6,7 @@ import static org.bandeng.notification.ChatQuestion.Type.TEXT;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Resident;
@@ -17,6 +18,7 @@ import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.conversation.command.FeatureQuestions;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.interpreter.OpenQuestion;
+import org.bandeng.interpreter.TopicAnswer;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NoticeSource;
@@ -37,7 +39,10 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class PollCommands implements ChatFeature {
 
-    private static final String ADDRESS = "poll-address";
+    static final String ADDRESS = "poll-address";
+
+    /** Takes the answer to "this option, right?". */
+    static final String CONFIRM = "poll-confirm";
 
     private final PollService service;
     private final PollRepository polls;
@@ -60,15 +65,14 @@ class PollCommands implements ChatFeature {
                         ChatCommand.Reader.matching("((?:因为|主要是|我?的?(?:理由|原因)).{2,500})"),
                         this::reason,
                         CONFIDENTIAL),
+                ChatCommand.of(CONFIRM, this::confirm, CONFIDENTIAL),
                 ChatCommand.of(ADDRESS, this::address, CONFIDENTIAL),
                 ChatCommand.learned("poll-list", this::list));
     }
     /** Asks the topic's open poll again; empty if the resident cannot answer one. */
     Mono<Notice> ask(Topic topic, MessageContext context) {
         return polls.openOf(topic.id())
-                .filterWhen(poll -> service.refusal(poll, context.resident(), context.directory())
-                        .map(why -> why == PollService.Outcome.ADDRESS_NEEDED)
-                        .defaultIfEmpty(true))
+                .filterWhen(poll -> service.asks(poll, context.resident(), context.directory()))
                 .map(poll -> notices.question(topic, poll));
     }
     /** Returns the counts of the topic's last closed poll; none without one. */
@@ -94,6 +98,40 @@ class PollCommands implements ChatFeature {
                     case 1 -> ask(all.get(0), context);
                     default -> Mono.just(Notice.of("topic-list").asking(TopicCommands.choice(all)));
                 });
+    }
+
+    /**
+     * Returns the poll's question, in which a yes chooses the likely option. The numbers keep their meaning.
+     *
+     * @param reason the private entry that becomes the reason for that option; 0 if there is none
+     */
+    static ChatQuestion suggesting(Poll poll, ChatQuestion.Option likely, long reason) {
+        return ChatQuestion.choice(CONFIRM, poll.id())
+                .withContext(poll.question())
+                .withOptions(TopicNotifications.questionOf(poll).options().stream()
+                        .map(option -> option.equals(likely)
+                                ? new ChatQuestion.Option(
+                                        option.value() + "/" + reason, List.of(option.caption(), TopicAnswer.YES))
+                                : option)
+                        .toList())
+                .asFollowUp();
+    }
+
+    private Mono<Notice> confirm(Arguments arguments, MessageContext context) {
+        String[] parts = arguments.words().split("/", 2);
+        long reason = parts.length == 2 && parts[1].matches("[0-9]{1,18}") ? Long.parseLong(parts[1]) : 0;
+        Function<String, Mono<Notice>> vote =
+                words -> vote(new Arguments(arguments.number(), parts[0], words), context.resident());
+        return topics.entry(reason)
+                .filter(entry -> entry.kind() == TopicEntry.Kind.FEEDBACK
+                        && context.sender().equals(entry.residentId())
+                        && arguments.comment().isEmpty())
+                .flatMap(entry -> vote.apply(entry.content())
+                        .delayUntil(
+                                reply -> entry.content().equals(reply.facts().get("note"))
+                                        ? topics.deleteEntry(entry.topicId(), entry.id())
+                                        : Mono.empty()))
+                .switchIfEmpty(Mono.defer(() -> vote.apply(arguments.comment())));
     }
 
     private Mono<Notice> vote(Arguments arguments, Resident resident) {
@@ -161,8 +199,7 @@ class PollCommands implements ChatFeature {
                 .flatMap(topic -> topicService
                         .comment(topic.id(), context.sender(), kind, "", words)
                         .map(entry -> notices.notice(open ? "topic-commented" : "topic-feedback-noted", topic)
-                                .asking(ChatQuestion.choice(TopicCommands.NOT_MEANT, entry)
-                                        .asFollowUp())));
+                                .asking(TopicCommands.after(topic, entry))));
     }
 
     private Mono<Topic> justVotedIn(MessageContext context) {

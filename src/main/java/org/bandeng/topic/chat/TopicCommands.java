@@ -14,6 +14,7 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
 import org.bandeng.conversation.command.ChatFeature;
+import org.bandeng.conversation.command.FeatureQuestions;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
@@ -35,6 +36,9 @@ class TopicCommands implements ChatFeature {
     /** Turns an entry into an ordinary message, for a resident who meant something else. */
     static final String NOT_MEANT = "topic-not-meant";
 
+    /** Takes the words after the bot has asked for an opinion. */
+    static final String OPINION = "topic-opinion";
+
     private static final int LISTED = 9;
 
     private static final String VERBS = "同意|赞成|赞同|支持|附议|反对";
@@ -50,6 +54,8 @@ class TopicCommands implements ChatFeature {
     private final TopicRepository topics;
     private final ParticipantRepository participants;
     private final TopicNotifications notices;
+    private final FeatureQuestions questions;
+
     private final PollCommands polls;
     private final NegotiationCommands negotiations;
 
@@ -57,7 +63,7 @@ class TopicCommands implements ChatFeature {
     public List<ChatCommand> commands() {
         return List.of(
                 ChatCommand.learned("topic-propose", this::propose),
-                ChatCommand.exact("topic-propose-exactly", MeetingLines::announcedProposal, this::propose),
+                ChatCommand.exact("topic-propose-exactly", MeetingLines::announcedProposal, this::proposeUnlessParty),
                 ChatCommand.of("topic-proposal", this::propose),
                 ChatCommand.learned("topic-list", (arguments, context) -> list(context, topic -> true), CONFIDENTIAL),
                 ChatCommand.learned(
@@ -71,14 +77,25 @@ class TopicCommands implements ChatFeature {
                         TopicNotifications.POSTER,
                         (arguments, context) -> show(arguments.number(), context),
                         ChatCommand.Flag.SCANNED),
-                ChatCommand.of("topic-comment", this::comment),
+                ChatCommand.of(TopicNotifications.COMMENT, this::comment),
+                ChatCommand.of(OPINION, this::opinion),
+                ChatCommand.learned("topic-publish", (arguments, context) -> publish(context), CONFIDENTIAL),
                 ChatCommand.of("topic-rating", this::rate),
                 ChatCommand.of(NOT_MEANT, this::takeBack),
+                ChatCommand.of(PartyStatements.NOT_MEANT, this::takeBack),
                 ChatCommand.learned("who-is-responsible", (arguments, context) -> Mono.justOrEmpty(
                                 notices.forums().responsibleFor(arguments.words()))
                         .map(found -> Notice.of("topic-responsibility")
                                 .with("text", found.subject())
                                 .with("name", found.who()))));
+    }
+
+    /** 我提议他赔两千 is meant for the mediator, and all staff would read it as a proposal. */
+    private Mono<Notice> proposeUnlessParty(Arguments arguments, MessageContext context) {
+        return questions
+                .justAsked(context)
+                .any(ChatQuestion::isAboutMediation)
+                .flatMap(party -> party ? Mono.empty() : propose(arguments, context));
     }
 
     private Mono<Notice> propose(Arguments arguments, MessageContext context) {
@@ -141,9 +158,43 @@ class TopicCommands implements ChatFeature {
         Notice status = notices.status(topic);
         return polls.ask(topic, context)
                 .switchIfEmpty(polls.result(topic).map(lines -> (topic.status() == Topic.Status.OPEN
-                                ? status.asking(ChatQuestion.of(TEXT, "topic-comment", topic.id()))
-                                : status)
+                                ? status.asking(ChatQuestion.of(TEXT, OPINION, topic.id())
+                                        .withContext(topic.keywords()))
+                                : status.question() == null ? status.asking(TopicNotifications.newsOf(topic)) : status)
                         .with("list", lines)));
+    }
+
+    /** The bot has said that it publishes a reason for or against. Any other words are left to the subject. */
+    private Mono<Notice> opinion(Arguments arguments, MessageContext context) {
+        String words = arguments.words();
+        return STANCE.matcher(words).find() && !context.isQuestion(words) && VoteReasons.isPublic(words)
+                ? comment(arguments, context)
+                : Mono.empty();
+    }
+
+    /** Publishes the words that the last reply has kept private. */
+    private Mono<Notice> publish(MessageContext context) {
+        return questions
+                .justAsked(context)
+                .filter(asked -> asked.command().equals(NOT_MEANT))
+                .next()
+                .flatMap(asked -> topics.entry(asked.subject()))
+                .filter(entry -> entry.kind() == TopicEntry.Kind.FEEDBACK)
+                .flatMap(entry -> concerning(entry.topicId(), context)
+                        .filter(topic -> topic.isActive() && VoteReasons.isPublic(entry.content()))
+                        .flatMap(topic -> service.comment(
+                                        topic.id(), context.sender(), TopicEntry.Kind.COMMENT, "", entry.content())
+                                .delayUntil(published -> topics.deleteEntry(topic.id(), entry.id()))
+                                .map(published ->
+                                        notices.notice("topic-published", topic).asking(after(topic, published))))
+                        .defaultIfEmpty(Notice.of("topic-not-published")));
+    }
+
+    /** Keeps the topic as the subject, and lets the next message take the entry back. */
+    static ChatQuestion after(Topic topic, long entry) {
+        return ChatQuestion.choice(NOT_MEANT, entry)
+                .withContext(topic.keywords())
+                .asFollowUp();
     }
 
     private Mono<Notice> comment(Arguments arguments, MessageContext context) {
@@ -161,8 +212,7 @@ class TopicCommands implements ChatFeature {
                                     "",
                                     words)
                             .map(entry -> notices.notice(done ? "topic-feedback-noted" : "topic-commented", topic)
-                                    .asking(ChatQuestion.choice(NOT_MEANT, entry)
-                                            .asFollowUp()));
+                                    .asking(after(topic, entry)));
                 });
     }
 
@@ -197,7 +247,8 @@ class TopicCommands implements ChatFeature {
 
     private Notice thanks(Topic topic, boolean asksWhy) {
         return asksWhy
-                ? notices.notice("topic-rated-low", topic).asking(ChatQuestion.of(TEXT, "topic-comment", topic.id()))
+                ? notices.notice("topic-rated-low", topic)
+                        .asking(ChatQuestion.of(TEXT, TopicNotifications.COMMENT, topic.id()))
                 : notices.notice("topic-rated", topic);
     }
 
@@ -209,7 +260,9 @@ class TopicCommands implements ChatFeature {
 
     private Mono<Notice> takeBack(Arguments arguments, MessageContext context) {
         return topics.entry(arguments.number())
-                .filter(entry -> context.sender().equals(entry.residentId()) && entry.kind() != TopicEntry.Kind.OFFER)
+                .filter(entry -> !arguments.words().equals("0")
+                        && context.sender().equals(entry.residentId())
+                        && entry.kind() != TopicEntry.Kind.OFFER)
                 .flatMap(entry -> topics.deleteEntry(entry.topicId(), entry.id())
                         .thenReturn(Notice.of("answer-not-meant").with(ChatCommand.FORWARD, entry.content())));
     }

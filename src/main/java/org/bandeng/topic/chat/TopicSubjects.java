@@ -1,0 +1,90 @@
+package org.bandeng.topic.chat;
+
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatFeature;
+import org.bandeng.interpreter.TopicAnswer;
+import org.bandeng.notification.ChatQuestion;
+import org.bandeng.notification.Notice;
+import org.bandeng.poll.Poll;
+import org.bandeng.poll.PollRepository;
+import org.bandeng.topic.NegotiationService;
+import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicEntry;
+import org.bandeng.topic.TopicNotifications;
+import org.bandeng.topic.TopicRepository;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Mono;
+
+/** Makes every message of a topic, a poll or a mediation a subject, and finds the topic that words after it belong to. */
+@Component
+@RequiredArgsConstructor
+class TopicSubjects implements ChatFeature {
+
+    private final TopicRepository topics;
+    private final PollRepository polls;
+    private final TopicStates states;
+    private final TopicRemarks remarks;
+    private final PartyStatements statements;
+
+    @Override
+    public List<ChatCommand> commands() {
+        return Stream.of(
+                        about(
+                                Mono::just,
+                                TopicNotifications.COMMENT,
+                                TopicNotifications.NEWS,
+                                TopicCommands.OPINION,
+                                "topic-rating",
+                                MeetingReplyCommands.ATTENDANCE,
+                                PartyStatements.STATEMENT,
+                                NegotiationService.NEWS,
+                                NegotiationService.FOLLOW_UP),
+                        about(
+                                id -> polls.find(id).map(Poll::topicId),
+                                TopicNotifications.VOTE,
+                                PollCommands.CONFIRM,
+                                PollCommands.ADDRESS),
+                        about(
+                                id -> topics.entry(id).map(TopicEntry::topicId),
+                                TopicCommands.NOT_MEANT,
+                                PartyStatements.NOT_MEANT,
+                                PartyStatements.SHARE,
+                                NegotiationService.SHARE_REQUEST,
+                                NegotiationService.TERMS),
+                        Stream.of(ChatCommand.forEarlierTopic((said, context) -> earlier(said.words(), context))))
+                .flatMap(commands -> commands)
+                .toList();
+    }
+
+    private Stream<ChatCommand> about(LongFunction<Mono<Long>> topicOf, String... questions) {
+        ChatCommand.Action take = (said, context) ->
+                topicOf.apply(said.number()).flatMap(topics::find).flatMap(topic -> take(topic, said.words(), context));
+        return Stream.of(questions)
+                .flatMap(name -> Stream.of(ChatCommand.forQuestions(name, take), ChatCommand.forNotes(name, take)));
+    }
+
+    private Mono<Notice> take(Topic topic, String words, MessageContext context) {
+        return topic.closed() ? statements.take(topic, words, context) : remarks.take(topic, words, context);
+    }
+
+    /** Without a subject, a question must name the topic, and the office's documents come first. */
+    private Mono<Notice> earlier(String question, MessageContext context) {
+        return context.understood().answerTo(question).isPresent()
+                ? Mono.empty()
+                : topics.concerning(context.resident())
+                        .filter(Topic::isPublic)
+                        .collectList()
+                        .flatMapIterable(all -> all)
+                        .concatMap(topic -> states.of(topic)
+                                .filter(state -> context.isAnsweredBy(question, state)
+                                        && new TopicAnswer(ChatQuestion.opinion("", 0, state), question).isOnTopic())
+                                .map(state -> topic))
+                        .next()
+                        .flatMap(topic -> remarks.take(topic, question, context));
+    }
+}

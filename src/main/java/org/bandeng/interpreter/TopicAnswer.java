@@ -1,5 +1,6 @@
 package org.bandeng.interpreter;
 
+import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -114,7 +115,12 @@ public record TopicAnswer(OptionReader reader, String text) {
                 || (question.isPoll() && repeatsCaption());
     }
 
-    /** Returns the words of the question, with the options of a poll. */
+    /** Returns the words without the characters of a name, however it was shortened. */
+public TopicAnswer without(String name) {
+return new TopicAnswer(reader, text.codePoints().mapToObj(sign -> name.indexOf(sign) < 0 ? Character.toString(sign) : "").collect(Collectors.joining()));
+}
+
+/** Returns the words of the question, with the options of a poll. */
     public String matter() {
         return reader.question().context() + (reader.question().isPoll() ? "，" + String.join("，", captions()) : "");
     }

@@ -185,8 +185,8 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
                 .filter(script ->
                         said.namesThing(script) && !said.read(answer.matter()).namesThing(script))
                 .isPresent();
-        // 楼道铁门关不上了 shares one character with 铁椅 by chance.
-        boolean named = new TopicAnswer(asked, withoutPlace()).namesMatter();
+        // The slide on the square shares only a place with the benches there, and 铁门 only a character with 铁椅.
+        boolean named = answer.without(said.hasAddress() ? NewMatter.placeIn(said.words()) : "").namesMatter();
         return named || (answer.isOnTopic() && said.parts().size() > 1 && !otherThing && !said.hasAddress())
                 ? isReportOnTopic(otherThing)
                 : isReportOffTopic(otherThing);
@@ -207,10 +207,7 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
                 || (said.isSureReport() && plain && !asked.isAboutMediation());
     }
 
-    /** The slide on the square has nothing to do with the benches on it. */
-    private String withoutPlace() {
-        return said.hasAddress() ? said.letters() : said.text();
-    }
+    
 
     private boolean namesOtherPlace() {
         return said.hasAddress()

@@ -9,7 +9,7 @@ forums:
   parlour: { name: 梦享会客厅, reach: compound, convenor: 居民轮值 }
   street-council: { name: 街事会, reach: community, convenor: 社区党组织, parties: street }
 
-# 三件同诉即议：同一件事有这么多张单，就由小板凳提成议题，交给这个会的召集人看。tickets: 0 是不自动提。
+# 三件同诉即议：同一件事有这么多人反映（跟着别人的单反映的也算，一人只算一次），就由小板凳提成议题，交给这个会的召集人看。tickets: 0 是不自动提。
 hot: { tickets: 3, within: 60d, forum: neighbours-council }
 
 # 各方名单，按本地的实际写。

@@ -30,8 +30,8 @@ public record Forums(List<Forum> all, Hot hot, List<Responsibility> responsibili
     /**
      * 三件同诉即议: many reports of one problem are a matter to decide and not so many repairs.
      *
-     * @param tickets from how many on; 0: never
-     * @param within how old the oldest of them may be
+     * @param tickets from how many people on, whether they opened a ticket or joined one; 0: never
+     * @param within how old the oldest of their tickets may be
      * @param forum which forum it is proposed to
      */
     public record Hot(int tickets, Duration within, String forum) {}

@@ -9,12 +9,14 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.issue.Issue;
 import org.bandeng.ticket.issue.IssueRepository;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** 三件同诉即议: proposes a topic for what many have reported, and attaches later reports. The convenor decides about it. */
@@ -25,6 +27,7 @@ class TopicSuggestionJob {
     private static final int HOTTEST = 50;
 
     private final IssueRepository issues;
+    private final TicketRepository tickets;
     private final TopicRepository topics;
     private final TopicNotifications notices;
     private final PlaceRepository places;
@@ -37,21 +40,24 @@ class TopicSuggestionJob {
         return Mono.fromSupplier(() -> notices.forums().hot())
                 .filter(hot -> hot.tickets() > 0)
                 .flatMap(hot -> places.directory().flatMap(directory -> issues.hottest(TicketVisibility.ALL, HOTTEST)
-                        .filter(issue -> isHot(issue, hot))
+                        .filter(issue -> issue.open() > 0 && issue.people() >= hot.tickets())
+                        .filterWhen(issue -> isHot(issue, hot))
                         .concatMap(issue -> suggest(
                                 issue, notices.forums().forum(hot.forum()).orElseThrow(), directory))
                         .then()));
     }
 
-    private boolean isHot(Issue issue, Forums.Hot hot) {
+    /** Counts people, because a neighbour who joins a ticket opens none. */
+    private Mono<Boolean> isHot(Issue issue, Forums.Hot hot) {
         Instant since = clock.instant().minus(hot.within());
-        return issue.open() > 0
-                && issue.tickets().stream()
-                                .filter(ticket -> !ticket.urgent()
-                                        && !ticket.words().isEmpty()
-                                        && ticket.openedAt().isAfter(since))
-                                .count()
-                        >= hot.tickets();
+        return Flux.fromIterable(issue.tickets())
+                .filter(ticket -> !ticket.urgent()
+                        && !ticket.words().isEmpty()
+                        && ticket.openedAt().isAfter(since))
+                .concatMap(tickets::reportersOf)
+                .distinct()
+                .skip(hot.tickets() - 1L)
+                .hasElements();
     }
     /** The title is made of place and category, never of residents' words. */
     private Mono<Void> suggest(Issue issue, Forum forum, PlaceDirectory directory) {

@@ -85,7 +85,12 @@ class PublicTopicController {
                             .addAttribute("view", TopicView.load(topic, topics, participants, polls))
                             .addAttribute("me", me)
                             .addAttribute("expected", isExpected(topic, exchange))
-                            .addAttribute("reports", topics.reports(id).count())
+                            // A party must not learn here that the other has complained.
+                            .addAttribute(
+                                    "reports",
+                                    topic.closed()
+                                            ? Mono.just(0L)
+                                            : topics.reports(id).count())
                             .addAttribute("token", login.formToken(exchange))
                             .addAttribute("forums", notices.forums())
                             .addAttribute("directory", places.directory());

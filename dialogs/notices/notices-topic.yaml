@@ -49,6 +49,9 @@ poster-poll: |-
 topic-action-item-line: "{text}（{name}负责，{due}前）"
 topic-action-item-title: 议定的事
 topic-action-item-summary: "{text}。这是议题 {number}“{title}”定下的，{due}前办好。"
+# 居民或者外单位来办的事：{note} 是谁负责，工单派给跟进的同事。
+topic-action-item-followed-line: "{text}（{note}负责，{name}跟进，{due}前）"
+topic-action-item-followed-summary: "{text}。{note}负责，请您跟进。这是议题 {number}“{title}”定下的，{due}前办好。"
 
 # 居民提议、查看、评价
 topic-what: 您想跟大家商量什么事？用一两句话说就行。
@@ -173,7 +176,7 @@ meeting-started: |-
   开会了：{title}（议题 {number}）。从现在起，您发的每句话、每张照片都记进纪要。
   · 来的人给我发“我到了”；没有微信的，您发“到会的有张阿姨、老周”。
   · 举手：“赞成8，反对1”。
-  · 定了事：“决定装六个充电桩，赵师傅负责，下周五前”。
+  · 定了事：“决定装六个充电桩，赵师傅负责，下周五前”。居民或者外单位来办的，说“业委会负责，赵师傅跟进”。
   · 有人报修，记下以后发“立单”；记错了发“删掉上一条”。
   完了发“散会”。
 meeting-started-closed: 开始了：{title}。从现在起，您发的每句话、每张照片都记进笔录，只有参加的同事看得到。完了发“散会”。
@@ -221,6 +224,10 @@ negotiation-adviser: |-
   请您指导的{name}：{title}。有什么意见请直接说，主持人看得到。
   <a href="{page}">点这里看各方的方案</a>
 negotiation-invited: 社区想请您指导一次{name}。回复“协商”查看。
+negotiation-colleague-invited: |-
+  社区请您参加{name}：{title}
+  {time}在{place}见面。
+  在公众号里回复“协商”，能看各方的方案、说您的意见。
 negotiation-meeting: "{name}“{title}”约在{time}，{place}，请您来。"
 negotiation-code-used: 这个码已经用过了，或者协商已经结束。请找给您码的工作人员。
 negotiation-stated: 记在“{title}”里了，只有主持的人看得到。要是您说的是别的事，比如报修，回复“别的事”。

@@ -30,6 +30,14 @@ public final class MeetingLines {
     private static final Pattern COUNT_LAST =
             Pattern.compile("\\G([^,，、;；。:：\\s]+?)的?有?[:：\\s]*" + COUNT + "(?:[,，、;；。\\s]+|$|(?=反对|弃权|不))");
 
+    /** A name begins a clause. Only the first clause may have words before it: a later 费用由业委会负责 is a detail of the task. */
+    private static final Pattern IN_CHARGE = Pattern.compile(
+            "(?:^(?<before>[^,，。\\s]{1,60}?)(?:由|交给)|(?<![^,，。\\s])(?:由|请|让|交给)?)(?<who>[^,，。\\s由我咱谁不]{2,20}?)[来去]?"
+                    + "(?:负责|牵头){1,2}+(?![人任的]|跟进)(?<task>[^,，。\\s]*+)");
+
+    private static final Pattern FOLLOWS_UP =
+            Pattern.compile("(?<![^,，。\\s])(?<who>[^,，。\\s]{1,12}?)(?:跟进|盯着|督促)(?:一下)?(?![^,，。\\s])");
+
     private MeetingLines() {}
     /** Returns the action items that a line decides; none if it is no decision. */
     public static List<String> resolutions(String line) {
@@ -42,25 +50,62 @@ public final class MeetingLines {
                         .toList();
     }
     /**
-     * Reads 装六个充电桩，赵师傅负责，下周五前. Without a name the chair is responsible, without a day within two weeks.
+     * Reads 装六个充电桩，赵师傅负责，下周五前. Without a name the chair is responsible, without a day within two weeks. In
+     * 业委会负责，赵师傅跟进 the owner is no colleague, and the chair follows it up unless the line names a colleague for that.
      *
-     * @param people by name or role; the first that the line names is responsible
+     * @param people the colleagues by name or role
      */
     public static ActionItem.Draft actionItem(
             String line, Map<String, StaffMember> people, StaffMember chair, LocalDate today) {
-        String name =
-                people.keySet().stream().filter(line::contains).findFirst().orElse("");
-        Optional<LocalDate> day = ChineseDates.find(line, today);
-        String content = Stream.of(line.split("[,，。\\s]+"))
+        LocalDate due = ChineseDates.find(line, today).orElse(today.plusDays(DEFAULT_DAYS));
+        Optional<String> inCharge = colleagueIn(namesIn(IN_CHARGE, line), people);
+        String name = inCharge.or(() -> colleagueIn(line, people)).orElse("");
+        String content = content(line, name);
+        return withOwner(line, people, chair, due)
+                .filter(owned -> inCharge.isEmpty())
+                .orElse(new ActionItem.Draft(
+                        content.isEmpty() ? line : content, people.getOrDefault(name, chair), due));
+    }
+
+    /** Empty if the line puts nobody in charge, or if the name cannot be told from the task. */
+    private static Optional<ActionItem.Draft> withOwner(
+            String line, Map<String, StaffMember> people, StaffMember chair, LocalDate due) {
+        Matcher named = IN_CHARGE.matcher(line);
+        // 赵师傅换灯，以后负责保养 goes on about the same person.
+        if (!named.find()
+                || (!named.group("task").isEmpty() && people.keySet().stream().anyMatch(line::startsWith))) {
+            return Optional.empty();
+        }
+        String owner = ChineseDates.DAY.matcher(named.group("who")).replaceAll("");
+        String rest = named.replaceFirst("${before}，${task}");
+        String follower = colleagueIn(namesIn(FOLLOWS_UP, rest), people).orElse("我");
+        String content = content(
+                FOLLOWS_UP.matcher(rest).replaceAll(clause -> clause.group().contains(follower) ? "" : "$0"), "");
+        return owner.length() < 2 || content.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ActionItem.Draft(content, people.getOrDefault(follower, chair), owner, due));
+    }
+
+    private static String namesIn(Pattern pattern, String line) {
+        StringBuilder names = new StringBuilder();
+        for (Matcher found = pattern.matcher(line); found.find(); ) {
+            names.append(found.group("who")).append(' ');
+        }
+        return names.toString();
+    }
+
+    private static Optional<String> colleagueIn(String words, Map<String, StaffMember> people) {
+        return people.keySet().stream().filter(words::contains).findFirst();
+    }
+
+    /** Leaves out the clauses that say only who and when. */
+    private static String content(String line, String name) {
+        return Stream.of(line.split("[,，。\\s]+"))
                 .filter(clause -> !ChineseDates.DAY
                         .matcher(clause.replace(name, ""))
                         .replaceAll("")
                         .matches("(?:由|请|让|交给|来|去|负责|牵头|办|做|弄|装|好|完成?|在|于){0,9}"))
                 .collect(Collectors.joining("，"));
-        return new ActionItem.Draft(
-                content.isEmpty() ? line : content,
-                people.getOrDefault(name, chair),
-                day.orElse(today.plusDays(DEFAULT_DAYS)));
     }
     /** Reads 赞成8 反对1 and 8户同意，2户不同意 as words with their counts; none if the line says anything else. */
     public static Map<String, Integer> hands(String line) {

@@ -99,7 +99,25 @@ public class MeetingService implements JobHandler {
     }
     /** Returns everybody who can be given an action item and would hear of it. */
     public Flux<StaffMember> assignees() {
-        return staff.findActive().filter(member -> member.isReachable() && member.role() != StaffMember.Role.VIEWER);
+        return colleagues().filter(StaffMember::isReachable);
+    }
+    /** Returns everybody who can sit at the table of a closed topic. */
+    public Flux<StaffMember> colleagues() {
+        return staff.findActive().filter(member -> member.role() != StaffMember.Role.VIEWER);
+    }
+    /** Adds a colleague to a closed topic. One without a login is invited in WeChat, once. */
+    @Transactional
+    public Mono<Void> addColleague(Topic topic, StaffMember colleague) {
+        return participants
+                .of(topic.id())
+                .all(each -> !colleague.id().equals(each.staffId()))
+                .filter(isNew -> isNew
+                        && topic.closed()
+                        && topic.isActive()
+                        && colleague.username().isEmpty())
+                .flatMap(isNew -> notifications.sendToStaff(
+                        colleague.id(), notices.notice("negotiation-colleague-invited", topic)))
+                .then(participants.addColleague(topic.id(), colleague));
     }
     /** Names come first. A role stands for its nearest holder, and 物业 for 物业维修. */
     public Mono<Map<String, StaffMember>> people(Topic topic) {

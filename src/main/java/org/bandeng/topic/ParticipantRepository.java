@@ -6,6 +6,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import reactor.core.publisher.Mono;
 public class ParticipantRepository implements PersonalDataStore, ParticipationSource {
 
     private final Sql sql;
+    private final StaffRepository staff;
     private final Clock clock;
 
     public Flux<Participant> of(long topic) {
@@ -31,11 +33,29 @@ public class ParticipantRepository implements PersonalDataStore, ParticipationSo
     /** Finds how a resident takes part; a party's role comes before others. */
     public Mono<Participant> find(long topic, ResidentId resident) {
         return sql.queryFirst(
-                Participant.class,
-                "select * from topic_participant where topic_id = $1 and resident_id = $2 order by role <> 'party', id",
-                topic,
-                resident);
+                        Participant.class,
+                        "select * from topic_participant where topic_id = $1 and resident_id = $2 order by role <> 'party', id",
+                        topic,
+                        resident)
+                .switchIfEmpty(asColleague(resident)
+                        .filter(each -> each.topicId() == topic)
+                        .next());
     }
+
+    /** A colleague without a login takes part through their WeChat. The link is not copied, so that access ends when they leave. */
+    Flux<Participant> asColleague(ResidentId weChat) {
+        return staff.findByResident(weChat)
+                .filter(member -> member.username().isEmpty())
+                .flatMapMany(member -> sql.query(
+                        Participant.class, "select * from topic_participant where staff_id = $1", member.id()));
+    }
+
+    /** Returns the colleagues of a closed topic who cannot open its page. */
+    Flux<StaffMember> colleaguesWithoutLogin(long topic) {
+        return of(topic).mapNotNull(Participant::staffId).collectList().flatMapMany(ids -> staff.findActive()
+                .filter(member -> member.username().isEmpty() && ids.contains(member.id())));
+    }
+
     /** Returns whether a resident takes part in a closed topic that has not ended. */
     public Mono<Boolean> isInClosedTopic(ResidentId resident) {
         return sql.queryFirst(Boolean.class, """

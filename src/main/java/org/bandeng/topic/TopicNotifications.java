@@ -132,7 +132,11 @@ public class TopicNotifications {
     Mono<Void> announce(Topic topic, Notice news) {
         Notice notice = news.question() == null && !topic.closed() ? news.asking(newsOf(topic)) : news;
         if (topic.closed()) {
-            return notifications.send(participants.of(topic.id()).mapNotNull(Participant::residentId), notice);
+            return notifications
+                    .send(participants.of(topic.id()).mapNotNull(Participant::residentId), notice)
+                    .thenMany(participants.colleaguesWithoutLogin(topic.id()))
+                    .concatMap(colleague -> notifications.sendToStaff(colleague.id(), notice))
+                    .then();
         }
         if (!topic.mayNotify()) {
             return Mono.empty();
@@ -177,10 +181,12 @@ public class TopicNotifications {
 
     /** Words an action item as residents read it. */
     public String line(ActionItem.Draft actionItem) {
-        return notifications.text(Notice.of("topic-action-item-line")
-                .with("text", PersonalData.mask(actionItem.content()))
-                .with("name", actionItem.assignee().name())
-                .with("due", ChineseDates.format(actionItem.dueOn())));
+        return notifications.text(
+                Notice.of(actionItem.owner().isEmpty() ? "topic-action-item-line" : "topic-action-item-followed-line")
+                        .with("note", PersonalData.mask(actionItem.owner()))
+                        .with("text", PersonalData.mask(actionItem.content()))
+                        .with("name", actionItem.assignee().name())
+                        .with("due", ChineseDates.format(actionItem.dueOn())));
     }
     /** Whether a resident lives where the topic applies, has reported its problem, or takes part. */
     public Mono<Boolean> concerns(Topic topic, Resident resident, PlaceDirectory directory) {

@@ -36,6 +36,7 @@ public class TopicRepository implements PlaceListener {
 
     private final Sql sql;
     private final TicketRepository tickets;
+    private final ParticipantRepository participants;
     private final Clock clock;
 
     public Mono<Topic> find(long id) {
@@ -60,11 +61,19 @@ public class TopicRepository implements PlaceListener {
     }
     /** Returns the topics that concern a resident now or ended within two weeks, undecided ones first. */
     public Flux<Topic> concerning(Resident resident) {
+        return participants
+                .asColleague(resident.id())
+                .map(Participant::topicId)
+                .collectList()
+                .flatMapMany(joined -> concerning(resident, joined));
+    }
+
+    private Flux<Topic> concerning(Resident resident, List<Long> asColleague) {
         return sql.query(Topic.class, """
                 select * from topic t where (status in ('proposed', 'open', 'decided') or updated_at > $3 - interval '14 days')
-                    and (exists (select 1 from topic_participant where topic_id = t.id and resident_id = $1)
+                    and (exists (select 1 from topic_participant where topic_id = t.id and resident_id = $1) or id = any($4::bigint[])
                         or not closed and status not in ('proposed', 'declined') and (place_id is null or $2::bigint in (select places_within(place_id))))
-                order by status <> 'open', updated_at desc, id desc""", resident.id(), resident.home(), clock.instant());
+                order by status <> 'open', updated_at desc, id desc""", resident.id(), resident.home(), clock.instant(), asColleague);
     }
     /** Returns the topics whose meeting is open or within twelve hours, the nearest first. */
     public Flux<Topic> meetingToday() {
@@ -231,11 +240,12 @@ public class TopicRepository implements PlaceListener {
 
     Mono<Void> addActionItem(long topic, ActionItem.Draft actionItem, TicketNumber ticket) {
         return sql.execute(
-                "insert into topic_action_item values ($1, $2, $3, $4, $5)",
+                "insert into topic_action_item (ticket_number, topic_id, content, responsible, owner, due_on) values ($1, $2, $3, $4, $5, $6)",
                 ticket,
                 topic,
                 actionItem.content(),
                 actionItem.assignee().name(),
+                actionItem.owner(),
                 actionItem.dueOn());
     }
 
@@ -273,6 +283,7 @@ public class TopicRepository implements PlaceListener {
             String topicTitle,
             String content,
             String responsible,
+            String owner,
             LocalDate dueOn,
             TicketNumber ticketNumber,
             String struck) {
@@ -282,6 +293,7 @@ public class TopicRepository implements PlaceListener {
                     topicTitle,
                     content,
                     responsible,
+                    owner,
                     dueOn,
                     ticketNumber,
                     ticket.status(),

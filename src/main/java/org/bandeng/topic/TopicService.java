@@ -230,9 +230,11 @@ public class TopicService implements JobHandler {
     }
 
     private Mono<Void> handOut(Topic topic, ActionItem.Draft actionItem, Actor actor) {
-        String summary = notifications.text(notices.notice("topic-action-item-summary", topic)
-                .with("text", actionItem.content())
-                .with("due", ChineseDates.format(actionItem.dueOn())));
+        Notice wording = actionItem.owner().isEmpty()
+                ? notices.notice("topic-action-item-summary", topic)
+                : notices.notice("topic-action-item-followed-summary", topic).with("note", actionItem.owner());
+        String summary = notifications.text(
+                wording.with("text", actionItem.content()).with("due", ChineseDates.format(actionItem.dueOn())));
         return plannedTickets
                 .open(
                         new PlannedTicketService.Plan(

@@ -39,6 +39,7 @@ class ActionItemTest {
                 "加装车棚",
                 "询价，电话13812345678",
                 "物业",
+                "",
                 LocalDate.of(2026, 11, 23),
                 new TicketNumber(1010),
                 status,

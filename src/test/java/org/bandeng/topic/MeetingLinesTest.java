@@ -24,10 +24,30 @@ class MeetingLinesTest {
                 赵师傅三天内换灯 | 赵师傅三天内换灯 | 赵师傅 | 2026-12-10
                 刷墙 1月5号 | 刷墙 | 主持人 | 2027-01-05
                 每周三打扫车棚 | 每周三打扫车棚 | 主持人 | 2026-12-21
+                找施工方负责人谈 | 找施工方负责人谈 | 主持人 | 2026-12-21
+                换木椅，费用由业委会负责 | 换木椅，费用由业委会负责 | 主持人 | 2026-12-21
+                换木椅，我来负责 | 换木椅，我来负责 | 主持人 | 2026-12-21
+                修门，谁弄坏谁负责 | 修门，谁弄坏谁负责 | 主持人 | 2026-12-21
+                换木椅张阿姨负责 | 换木椅张阿姨负责 | 主持人 | 2026-12-21
+                赵师傅换灯，以后负责保养 | 赵师傅换灯，以后负责保养 | 赵师傅 | 2026-12-21
+                业委会负责出钱，赵师傅负责安装 | 业委会负责出钱，赵师傅负责安装 | 赵师傅 | 2026-12-21
                 """)
     void parsesTheAssigneeAndDeadlineOfAnActionItem(String line, String content, String name, LocalDate due) {
         assertThat(MeetingLines.actionItem(line, Map.of("赵师傅", person("赵师傅")), person("主持人"), MONDAY))
                 .isEqualTo(new ActionItem.Draft(content, person(name), due));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                换木椅，业委会负责，赵师傅跟进，下周五前 | 换木椅 | 业委会 | 赵师傅
+                下周五前换木椅由街道城管科牵头负责，请赵师傅负责跟进 | 下周五前换木椅 | 街道城管科 | 赵师傅
+                马爱华负责联系赵师傅，下周五前 | 联系赵师傅 | 马爱华 | 主持人
+                请张阿姨、老周下周五前负责收钱，我来盯着 | 收钱 | 张阿姨、老周 | 主持人
+                下周五前，交给老周来负责，收$1，小李跟进 | 收$1，小李跟进 | 老周 | 主持人
+                """)
+    void aColleagueFollowsUpAnotherOwner(String line, String content, String owner, String colleague) {
+        assertThat(MeetingLines.actionItem(line, Map.of("赵师傅", person("赵师傅")), person("主持人"), MONDAY))
+                .isEqualTo(new ActionItem.Draft(content, person(colleague), owner, MONDAY.plusDays(11)));
     }
 
     @ParameterizedTest

@@ -53,7 +53,7 @@ class FormerTopicController {
                 .flatMap(topic -> after(service.takeUp(id, form.user().id()).then(service.tell(id, note)), topic));
     }
 
-    /** The field {@code who} was free text. If it names no colleague and no role, the user answers for the item. */
+    /** The field {@code who} was free text. If it names no colleague and no role, it is the owner, and the user follows the item up. */
     @PostMapping("/measures")
     @Transactional
     Mono<String> handOut(@PathVariable long id, Form form) {
@@ -66,11 +66,13 @@ class FormerTopicController {
                 .flatMap(topic -> after(
                         meetings.people(topic)
                                 .mapNotNull(people -> people.get(who))
-                                .switchIfEmpty(staff.find(form.user().id()))
-                                .flatMap(assignee -> service.decide(
+                                .map(colleague -> new ActionItem.Draft(what, colleague, due))
+                                .switchIfEmpty(staff.find(form.user().id())
+                                        .map(user -> new ActionItem.Draft(what, user, who, due)))
+                                .flatMap(item -> service.decide(
                                         id,
                                         "",
-                                        List.of(new ActionItem.Draft(what, assignee, due)),
+                                        List.of(item),
                                         Actor.staff(form.user().id())))
                                 .then(subjects.keep(
                                         topic, subjects.words("duty", what, who, due, form.optional("category", 40)))),

@@ -62,9 +62,9 @@ class NegotiationController {
     @PostMapping("/colleagues")
     Mono<String> addColleague(Topic topic, Form form) {
         return after(
-                meetings.assignees()
+                meetings.colleagues()
                         .collectList()
-                        .flatMap(all -> participants.addColleague(topic.id(), form.staff("colleague", all))),
+                        .flatMap(all -> meetings.addColleague(topic, form.staff("colleague", all))),
                 topic,
                 "parties");
     }

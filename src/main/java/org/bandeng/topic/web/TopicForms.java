@@ -94,7 +94,10 @@ class TopicForms {
                     LocalDate due = form.parsed("due" + row, LocalDate::parse);
                     require(!due.isBefore(LocalDate.now(clock)), "past", "due" + row);
                     return new ActionItem.Draft(
-                            form.text("actionItem" + row, 100), form.staff("assignee" + row, assignees), due);
+                            form.text("actionItem" + row, 100),
+                            form.staff("assignee" + row, assignees),
+                            form.optional("owner" + row, 20),
+                            due);
                 })
                 .toList();
     }

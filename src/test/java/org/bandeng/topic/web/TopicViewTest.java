@@ -65,6 +65,7 @@ class TopicViewTest {
                 "车棚",
                 measure,
                 "赵师傅",
+                "",
                 LocalDate.of(2026, 12, 4),
                 new TicketNumber(1010),
                 TicketStatus.ACCEPTED,

@@ -14,6 +14,7 @@ import org.bandeng.ticket.Confidentiality;
 import org.bandeng.ticket.PersonalAlarms;
 import org.bandeng.ticket.PlannedTicketService;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketPanel;
 import org.bandeng.topic.NegotiationService;
 import org.bandeng.topic.Topic;
@@ -27,6 +28,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
 /** Lists topics and opens new ones. */
@@ -50,17 +52,18 @@ class TopicListController implements TicketPanel {
     record Prefill(String title, @Nullable PlaceId placeId) {}
 
     @GetMapping("/inbox/topics")
-    String list(Form form, Model model) {
+    String list(@RequestParam(name = "tickets", defaultValue = "") String number, Form form, Model model) {
         model.addAttribute("topics", topics.visibleTo(form.user().id(), form.scope(), 0))
-                .addAttribute("prefill", prefill(form))
+                .addAttribute("prefill", prefill(number, form))
                 .addAttribute("forums", notices.forums())
                 .addAttribute("directory", places.directory());
         return "topic/list";
     }
 
     /** A wrong ticket number fills in nothing. It is reported when the form is sent. */
-    private Mono<Prefill> prefill(Form form) {
-        return tickets.findAll(form.numbers("tickets"), form.scope())
+    private Mono<Prefill> prefill(String number, Form form) {
+        return Mono.justOrEmpty(TicketNumber.parse(number))
+                .flatMap(one -> tickets.findAll(List.of(one.value()), form.scope()))
                 .onErrorComplete(ValidationException.class)
                 .flatMapIterable(found -> found)
                 .filter(PersonalAlarms::maySuggest)

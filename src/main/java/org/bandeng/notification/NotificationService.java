@@ -115,11 +115,22 @@ public class NotificationService {
 
     /** Also notifies some residents who count as living at the place, although their address does not say so. */
     public Mono<Void> broadcast(@Nullable PlaceId place, List<ResidentId> first, List<ResidentId> also, Notice notice) {
+        return broadcast(place, first, also, List.of(), notice);
+    }
+
+    /** Leaves out some of the residents who live at the place. */
+    public Mono<Void> broadcast(
+            @Nullable PlaceId place,
+            List<ResidentId> first,
+            List<ResidentId> also,
+            List<ResidentId> except,
+            Notice notice) {
         return sql.execute(
-                "insert into broadcast (place_id, first_ids, also_ids, notification) values ($1, $2::bigint[], $3::bigint[], $4::jsonb)",
+                "insert into broadcast (place_id, first_ids, also_ids, except_ids, notification) values ($1, $2::bigint[], $3::bigint[], $4::bigint[], $5::jsonb)",
                 place,
                 first,
                 also,
+                except,
                 json.writeValueAsString(render(notice)));
     }
     /** Drops the waiting broadcasts of the notice with this name and {@code number}. */

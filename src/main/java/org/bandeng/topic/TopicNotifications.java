@@ -3,6 +3,7 @@ package org.bandeng.topic;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -45,6 +46,7 @@ public class TopicNotifications {
     private final NotificationService notifications;
     private final TopicRepository topics;
     private final ParticipantRepository participants;
+    private final TopicRatings ratings;
     private final PollRepository polls;
     private final TicketRepository tickets;
     private final PublishedDialogs dialogs;
@@ -142,8 +144,7 @@ public class TopicNotifications {
             return Mono.empty();
         }
         Notice dated = notice.name().equals("topic-meeting") ? notice.expiringAt(topic.meetingAt()) : notice;
-        Mono<Void> toEverybody =
-                involved(topic).collectList().flatMap(first -> notifications.broadcast(topic.placeId(), first, dated));
+        Mono<Void> toEverybody = broadcast(topic, dated);
         // What only a sample was asked concerns only them, until somebody meets or decides.
         return topics.countNotification(topic.id())
                 .thenMany(polls.ofTopic(topic.id()))
@@ -154,6 +155,17 @@ public class TopicNotifications {
                 .map(poll -> notifications.send(polls.sample(poll), notice))
                 .defaultIfEmpty(toEverybody)
                 .flatMap(sending -> sending);
+    }
+    /** Those whom their ticket asks for a rating get the result without the question. */
+    private Mono<Void> broadcast(Topic topic, Notice notice) {
+        return ratings.askedByTicket(topic)
+                .collectList()
+                .delayUntil(asked ->
+                        asked.isEmpty() ? Mono.empty() : notifications.send(asked, notice("topic-done", topic)))
+                .flatMap(asked -> involved(topic)
+                        .filter(each -> !asked.contains(each))
+                        .collectList()
+                        .flatMap(first -> notifications.broadcast(topic.placeId(), first, List.of(), asked, notice)));
     }
     /** The reporters and the participants of a topic. */
     private Flux<ResidentId> involved(Topic topic) {

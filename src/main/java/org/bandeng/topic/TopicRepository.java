@@ -1,6 +1,7 @@
 package org.bandeng.topic;
 
 import java.time.Clock;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
@@ -125,7 +126,17 @@ public class TopicRepository implements PlaceListener {
     }
 
     Mono<Topic> setDecision(long id, Topic.Status status, String decision) {
-        return update(id, "status = $3, decision = $4", status, decision);
+        return update(
+                id,
+                "status = $3, decision = $4, decided_at = coalesce(decided_at, case when $3 = 'decided' then $2 end)",
+                status,
+                decision);
+    }
+
+    /** Returns when a topic was first decided; empty if it was not, or if the time is unknown. */
+    Mono<Instant> decidedAt(long id) {
+        return sql.queryFirst(
+                Instant.class, "select decided_at from topic where id = $1 and decided_at is not null", id);
     }
 
     Mono<Topic> setResult(long id, Topic.Status status, String result) {

@@ -47,6 +47,7 @@ public class BroadcastJob implements PlaceListener {
             @Nullable Long placeId,
             List<Long> firstIds,
             List<Long> alsoIds,
+            List<Long> exceptIds,
             String notification,
             long lastId) {}
 
@@ -90,14 +91,15 @@ public class BroadcastJob implements PlaceListener {
         return sql.query(
                         ResidentId.class,
                         """
-                select id from resident where id > $1 and id <> all($2::bigint[]) and followed and erased_at is null
+                select id from resident where id > $1 and id <> all($2::bigint[] || $6::bigint[]) and followed and erased_at is null
                     and ($3::bigint is null or home_id in (select places_within($3)) or id = any($5::bigint[]))
                 order by id limit $4""",
                         broadcast.lastId,
                         broadcast.firstIds,
                         broadcast.placeId,
                         BATCH_SIZE,
-                        broadcast.alsoIds)
+                        broadcast.alsoIds,
+                        broadcast.exceptIds)
                 .collectList();
     }
     /** Records the progress. Returns empty if another instance has written the batch or the broadcast was withdrawn. */

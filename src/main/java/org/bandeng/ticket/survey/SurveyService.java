@@ -118,7 +118,8 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
         });
     }
 
-    private record Answer(
+    /** A resident's survey. Its score is null until they answer. */
+    public record Answer(
             long id, ResidentId resident, @Nullable Integer score) {}
 
     private record Rating(long survey, int score, Instant at) {}
@@ -140,6 +141,14 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                 SELECT + "where s.resident_id = $1 and t.number = $2 and s.score is null order by s.id desc limit 1",
                 resident,
                 ticket);
+    }
+
+    /** Returns each resident's latest answer about the repair of these tickets, or else their open survey. */
+    public Flux<Answer> aboutRepairs(List<TicketNumber> numbers, Instant askedSince) {
+        return sql.query(Answer.class, """
+                select distinct on (s.resident_id) s.id, s.resident_id, s.score from survey s join ticket t on t.id = s.ticket_id
+                where t.number = any($1::bigint[]) and s.asked_at >= $2 and t.outcome is distinct from 'explained'
+                order by s.resident_id, s.score is null, s.id desc""", numbers, askedSince);
     }
 
     /** Returns the residents who have not answered the latest survey. */

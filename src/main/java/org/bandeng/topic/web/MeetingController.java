@@ -25,6 +25,7 @@ import org.bandeng.topic.ParticipantRepository;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicEntry;
 import org.bandeng.topic.TopicNotifications;
+import org.bandeng.topic.TopicRatings;
 import org.bandeng.topic.TopicRepository;
 import org.bandeng.topic.TopicService;
 import org.bandeng.ui.Form;
@@ -58,6 +59,7 @@ class MeetingController {
     private final TopicRepository topics;
     private final NegotiationService negotiations;
     private final ParticipantRepository participants;
+    private final TopicRatings ratings;
     private final PollRepository polls;
     private final StaffRepository staff;
     private final OfficeSettings community;
@@ -102,7 +104,7 @@ class MeetingController {
     /** Shows the minutes with the attendance, for printing. */
     @GetMapping("/minutes")
     String minutes(Topic topic, Model model) {
-        model.addAttribute("view", TopicView.load(topic, topics, participants, polls))
+        model.addAttribute("view", TopicView.load(topic, topics, ratings, polls))
                 .addAttribute("community", community.name())
                 .addAttribute("forum", notices.forums().nameOf(topic.forum()))
                 .addAttribute("names", staff.names());

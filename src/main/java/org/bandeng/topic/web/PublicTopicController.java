@@ -20,6 +20,7 @@ import org.bandeng.topic.ParticipantRepository;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicEntry;
 import org.bandeng.topic.TopicNotifications;
+import org.bandeng.topic.TopicRatings;
 import org.bandeng.topic.TopicRepository;
 import org.bandeng.topic.TopicService;
 import org.bandeng.ui.Times;
@@ -44,6 +45,7 @@ class PublicTopicController {
     private final TopicService service;
     private final TopicRepository topics;
     private final ParticipantRepository participants;
+    private final TopicRatings ratings;
     private final TopicNotifications notices;
     private final PollRepository polls;
     private final PollService pollService;
@@ -82,8 +84,11 @@ class PublicTopicController {
                 .filterWhen(topic -> me.hasElement().map(takesPart -> takesPart || topic.isPublic()))
                 .map(topic -> {
                     model.addAttribute("topic", topic)
-                            .addAttribute("view", TopicView.load(topic, topics, participants, polls))
+                            .addAttribute("view", TopicView.load(topic, topics, ratings, polls))
                             .addAttribute("me", me)
+                            .addAttribute(
+                                    "score",
+                                    resident(exchange).flatMap(resident -> ratings.scoreOf(topic, resident.id())))
                             .addAttribute("expected", isExpected(topic, exchange))
                             // A party must not learn here that the other has complained.
                             .addAttribute(

@@ -44,11 +44,13 @@ enum Stage {
         return view.actionItems().stream().anyMatch(ActionItem::isOpen) ? DECISION : RESULT;
     }
 
-    /** Returns the present stage, then those that have content, then the others. */
-    static List<Stage> presentFirst(TopicView view, Instant now) {
+    /** Returns the result and the decision if there are any, then the present stage, then those that have content, then the others. */
+    static List<Stage> inPageOrder(TopicView view, Instant now) {
         Stage present = present(view, now);
         return Stream.of(values())
-                .sorted(Comparator.comparing((Stage stage) -> stage != present)
+                .sorted(Comparator.comparing((Stage stage) -> !(stage == RESULT && stage.isUsedBy(view)))
+                        .thenComparing(stage -> !(stage == DECISION && stage.isUsedBy(view)))
+                        .thenComparing(stage -> stage != present)
                         .thenComparing(stage -> !stage.isUsedBy(view)))
                 .toList();
     }

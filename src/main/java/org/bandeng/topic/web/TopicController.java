@@ -22,9 +22,9 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.volunteer.VolunteerRepository;
 import org.bandeng.topic.ActionItem;
 import org.bandeng.topic.MeetingService;
-import org.bandeng.topic.ParticipantRepository;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicNotifications;
+import org.bandeng.topic.TopicRatings;
 import org.bandeng.topic.TopicRepository;
 import org.bandeng.topic.TopicService;
 import org.bandeng.ui.Form;
@@ -46,7 +46,7 @@ class TopicController {
     private final TopicService service;
     private final MeetingService meetings;
     private final TopicRepository topics;
-    private final ParticipantRepository participants;
+    private final TopicRatings ratings;
     private final TopicNotifications notices;
     private final TopicForms forms;
     private final PollRepository polls;
@@ -63,7 +63,7 @@ class TopicController {
     @GetMapping
     String page(Topic topic, Form form, Model model) {
         model.addAttribute("editable", TopicAccess.mayChange(topic, form))
-                .addAttribute("view", TopicView.load(topic, topics, participants, polls))
+                .addAttribute("view", TopicView.load(topic, topics, ratings, polls))
                 .addAttribute("reports", reports(topic, form))
                 .addAttribute("reach", invitations.reachOfTopic(topic.id()))
                 .addAttribute("publicAddress", address.get().orElse(null))

@@ -10,9 +10,9 @@ import org.bandeng.poll.PollRepository;
 import org.bandeng.poll.Tally;
 import org.bandeng.topic.ActionItem;
 import org.bandeng.topic.Participant;
-import org.bandeng.topic.ParticipantRepository;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicEntry;
+import org.bandeng.topic.TopicRatings;
 import org.bandeng.topic.TopicRepository;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -29,18 +29,16 @@ record TopicView(
         List<Tally> tallies,
         List<ActionItem> actionItems) {
 
-    static Mono<TopicView> load(
-            Topic topic, TopicRepository topics, ParticipantRepository participants, PollRepository polls) {
-        return topics.entries(topic.id())
+    static Mono<TopicView> load(Topic topic, TopicRepository topics, TopicRatings ratings, PollRepository polls) {
+        return topics.entries(topic.id()).collectList().flatMap(entries -> ratings.participantsWithRaters(topic)
                 .collectList()
-                .flatMap(
-                        entries -> participants.of(topic.id()).collectList().flatMap(people -> polls.ofTopic(topic.id())
-                                .concatMap(polls::tally)
-                                .collectList()
-                                .zipWith(
-                                        topics.actionItems(topic.id()).collectList(),
-                                        (tallies, actionItems) ->
-                                                new TopicView(topic, entries, people, tallies, actionItems))));
+                .flatMap(people -> polls.ofTopic(topic.id())
+                        .concatMap(polls::tally)
+                        .collectList()
+                        .zipWith(
+                                topics.actionItems(topic.id()).collectList(),
+                                (tallies, actionItems) ->
+                                        new TopicView(topic, entries, people, tallies, actionItems))));
     }
     /** @param kinds names of {@link TopicEntry.Kind} with blanks between them */
     public List<TopicEntry> entries(String kinds) {
@@ -80,9 +78,13 @@ record TopicView(
         return List.of(Stage.values());
     }
 
-    /** Returns the stages in the order of the page, the present one first. */
+    public Stage present(Instant now) {
+        return Stage.present(this, now);
+    }
+
+    /** Returns the stages in the order of the page. */
     public List<Stage> sections(Instant now) {
-        return Stage.presentFirst(this, now);
+        return Stage.inPageOrder(this, now);
     }
 
     public String rating() {

@@ -52,7 +52,7 @@ class StageTest {
                 NOW);
         List<Tally> tallies = pollClosed == null ? List.of() : List.of(tally(pollClosed));
 
-        assertThat(Stage.presentFirst(new TopicView(topic, List.of(), List.of(), tallies, List.of()), NOW))
+        assertThat(Stage.inPageOrder(new TopicView(topic, List.of(), List.of(), tallies, List.of()), NOW))
                 .startsWith(present)
                 .containsExactlyInAnyOrder(Stage.values());
     }

@@ -223,11 +223,9 @@ negotiation-member: 您参加了{name}：{title}。有什么诉求请直接说�
 negotiation-adviser: |-
   请您指导的{name}：{title}。有什么意见请直接说，主持人看得到。
   <a href="{page}">点这里看各方的方案</a>
-negotiation-invited: 社区想请您指导一次{name}。回复“协商”查看。
-negotiation-colleague-invited: |-
-  社区请您参加{name}：{title}
+negotiation-invited: |-
+  社区想请您指导一次{name}。回复“协商”查看。
   {time}在{place}见面。
-  在公众号里回复“协商”，能看各方的方案、说您的意见。
 negotiation-meeting: "{name}“{title}”约在{time}，{place}，请您来。"
 negotiation-code-used: 这个码已经用过了，或者协商已经结束。请找给您码的工作人员。
 negotiation-stated: 记在“{title}”里了，只有主持的人看得到。要是您说的是别的事，比如报修，回复“别的事”。

@@ -115,8 +115,8 @@ public class MeetingService implements JobHandler {
                         && topic.closed()
                         && topic.isActive()
                         && colleague.username().isEmpty())
-                .flatMap(isNew -> notifications.sendToStaff(
-                        colleague.id(), notices.notice("negotiation-colleague-invited", topic)))
+                .flatMap(isNew ->
+                        notifications.sendToStaff(colleague.id(), notices.notice("negotiation-invited", topic)))
                 .then(participants.addColleague(topic.id(), colleague));
     }
     /** Names come first. A role stands for its nearest holder, and 物业 for 物业维修. */

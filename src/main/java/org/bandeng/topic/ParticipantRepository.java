@@ -2,6 +2,7 @@ package org.bandeng.topic;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
@@ -58,16 +59,21 @@ public class ParticipantRepository implements PersonalDataStore, ParticipationSo
 
     /** Returns whether a resident takes part in a closed topic that has not ended. */
     public Mono<Boolean> isInClosedTopic(ResidentId resident) {
-        return sql.queryFirst(Boolean.class, """
-                select exists (select 1 from topic_participant p join topic t on t.id = p.topic_id
-                    where p.resident_id = $1 and t.closed and t.status in ('open', 'decided'))""", resident);
+        return inClosedTopic(resident, Topic.Status.OPEN, Topic.Status.DECIDED);
     }
 
     /** Returns whether a resident takes or took part in a closed topic. */
     public Mono<Boolean> hasBeenInClosedTopic(ResidentId resident) {
-        return sql.queryFirst(Boolean.class, """
+        return inClosedTopic(resident, Topic.Status.values());
+    }
+
+    private Mono<Boolean> inClosedTopic(ResidentId resident, Topic.Status... statuses) {
+        return asColleague(resident)
+                .map(Participant::id)
+                .collectList()
+                .flatMap(asColleague -> sql.queryFirst(Boolean.class, """
                 select exists (select 1 from topic_participant p join topic t on t.id = p.topic_id
-                    where p.resident_id = $1 and t.closed)""", resident);
+                    where (p.resident_id = $1 or p.id = any($2::bigint[])) and t.closed and t.status = any($3))""", resident, asColleague, List.of(statuses)));
     }
 
     /** Adds a resident, or a guest by name, unless they have that role already. */

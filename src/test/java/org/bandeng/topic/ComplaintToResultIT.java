@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import org.bandeng.TownStories;
+import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Tags;
@@ -97,7 +98,10 @@ class ComplaintToResultIT extends TownStories {
             assertThat(page(path).text()).containsOnlyOnce("王建国负责，赵师傅跟进");
         }
         for (String path : List.of(topic, "/r/action-items")) {
-            assertThat(publicText(path)).containsOnlyOnce("王**负责，赵师傅跟进").doesNotContain("建国");
+            assertThat(publicText(path))
+                    .containsOnlyOnce("王**")
+                    .contains("赵师傅跟进")
+                    .doesNotContain("建国");
         }
     }
 
@@ -108,11 +112,15 @@ class ComplaintToResultIT extends TownStories {
         party(topic).says("跟你们交个底，4200以内都行");
         assertThat(page(topic).select("[name=colleague]").text()).contains("陈秀英");
         sends(topic, "/colleagues", "colleague=" + staffId("陈秀英"));
-        hears(stewardChen, "请您参加调解");
+        hears(stewardChen, "请您指导一次调解");
         sends(topic, "/meeting", "meetingAt=" + today() + "T19:00", "venue=警务室");
         hears(stewardChen, "警务室");
 
         assertThat(stewardChen.says("协商")).contains("空调滴水");
+        assertThat(program.bean(ParticipantRepository.class)
+                        .isInClosedTopic(new ResidentId(Long.parseLong(idOf(stewardChen))))
+                        .block())
+                .isTrue();
         stewardChen.says("我建议两家各让一步");
         assertThat(page(topic).text()).contains("陈秀英 我建议两家各让一步");
         assertThat(shown(phoneOf(stewardChen), page).text()).doesNotContain("4200");

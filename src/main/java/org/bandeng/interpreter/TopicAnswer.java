@@ -1,8 +1,8 @@
 package org.bandeng.interpreter;
 
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.SharedCharacters;
@@ -116,11 +116,15 @@ public record TopicAnswer(OptionReader reader, String text) {
     }
 
     /** Returns the words without the characters of a name, however it was shortened. */
-public TopicAnswer without(String name) {
-return new TopicAnswer(reader, text.codePoints().mapToObj(sign -> name.indexOf(sign) < 0 ? Character.toString(sign) : "").collect(Collectors.joining()));
-}
+    public TopicAnswer without(String name) {
+        return new TopicAnswer(
+                reader,
+                text.codePoints()
+                        .mapToObj(sign -> name.indexOf(sign) < 0 ? Character.toString(sign) : "")
+                        .collect(Collectors.joining()));
+    }
 
-/** Returns the words of the question, with the options of a poll. */
+    /** Returns the words of the question, with the options of a poll. */
     public String matter() {
         return reader.question().context() + (reader.question().isPoll() ? "，" + String.join("，", captions()) : "");
     }

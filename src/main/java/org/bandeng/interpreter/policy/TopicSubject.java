@@ -93,9 +93,13 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
     /** A topic lasts for weeks, so a question that the office has no answer to may be about one. */
     private static Turn withEarlierTopic(Turn turn) {
         Clause said = turn.said();
+        boolean fitsSubject = turn.subject() instanceof Subject.OfTicket about
+                ? turn.namesThingOf(said, about.ticket())
+                : turn.subject() != null;
         return said.isQuestion()
-                        && turn.subject() == null
+                        && !fitsSubject
                         && !said.statesFault()
+                        && QuestionReader.namesSomething(said)
                         && turn.decision() instanceof Decision.Execute
                         && turn.decision().all(command -> command.is(FITTING_ANY_SUBJECT) || turn.startsReport(command))
                         && !QuestionReader.isKnown(said)
@@ -186,7 +190,8 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
                         said.namesThing(script) && !said.read(answer.matter()).namesThing(script))
                 .isPresent();
         // The slide on the square shares only a place with the benches there, and 铁门 only a character with 铁椅.
-        boolean named = answer.without(said.hasAddress() ? NewMatter.placeIn(said.words()) : "").namesMatter();
+        boolean named = answer.without(said.hasAddress() ? NewMatter.placeIn(said.words()) : "")
+                .namesMatter();
         return named || (answer.isOnTopic() && said.parts().size() > 1 && !otherThing && !said.hasAddress())
                 ? isReportOnTopic(otherThing)
                 : isReportOffTopic(otherThing);
@@ -206,8 +211,6 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
                 || (said.isReport() && (otherThing || said.announcesMatter() || said.hasAddress()))
                 || (said.isSureReport() && plain && !asked.isAboutMediation());
     }
-
-    
 
     private boolean namesOtherPlace() {
         return said.hasAddress()

@@ -34,14 +34,14 @@ class PartyStatements {
     private final Clock clock;
 
     /**
-     * Returns empty if the topic has ended, or the sender is not in it.
+     * Returns empty if the topic was given up, or the sender is not in it.
      *
      * @param words empty for a picture
      */
     Mono<Notice> take(Topic topic, String words, MessageContext context) {
         return participants
                 .find(topic.id(), context.sender())
-                .filter(any -> topic.closed() && topic.isActive())
+                .filter(any -> topic.closed() && (topic.isActive() || topic.status() == Topic.Status.DONE))
                 .flatMap(author -> alertMediator(topic, context)
                         .then(topics.addEntry(
                                 topic.id(),
@@ -77,7 +77,7 @@ class PartyStatements {
                     .asking(ChatQuestion.choice(SHARE, entry).asFollowUp()));
         }
         return Mono.just(notices.notice(context.isQuestion(words) ? "negotiation-asked" : "negotiation-stated", topic)
-                .with("summary", topic.status() == Topic.Status.DECIDED ? topic.decision() : "")
+                .with("summary", topic.status() == Topic.Status.OPEN ? "" : topic.decision())
                 .asking(ChatQuestion.choice(NOT_MEANT, entry)
                         .withContext(topic.keywords())
                         .asFollowUp()));

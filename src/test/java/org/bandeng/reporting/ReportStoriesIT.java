@@ -60,14 +60,14 @@ class ReportStoriesIT extends TownStories {
         sends(topic, "/poll/count", "close=true");
         assertPresent(topic, "决定", "decision");
         sends(topic, "/decision", "rule=两处各放一组");
-        assertPresent(topic, "结果", "result");
+        assertPresent(topic, "结果", "decision", "result");
     }
 
-    private void assertPresent(String topic, String stage, String section) throws Exception {
+    private void assertPresent(String topic, String stage, String... sections) throws Exception {
         Document page = page(topic);
         assertThat(page.select(".stages [aria-current]").text()).isEqualTo(stage);
         assertThat(page.select("main > section").eachAttr("id"))
-                .startsWith(section)
+                .startsWith(sections)
                 .doesNotHaveDuplicates();
     }
 

@@ -60,7 +60,7 @@ topic-open: |-
   {name}正在商量：{title}
   {time}在{place}开会，能来请回复“我来开会”。
   {list}
-  赞成还是反对，为什么？您直接说，我放进讨论里，不写名字。
+  赞成还是反对，为什么？您直接说，召集人看得到。
   <a href="{page}">点这里看大家怎么说</a>
 topic-list: |-
   您想看哪一件？回个数字就行。
@@ -112,9 +112,13 @@ meeting-noted-ask: |-
   您的话转给召集人了。跟您确认一下，{time}在{place}的会：
   1. “我来开会”
   2. “不来开会”
+# 第三行不显示，接的是“好的”这样看不出来不来的话。
 topic-attendance-options: |-
   我来开会/来/去/能来/参加
   不来开会/不来/不去/不来了/不去了/来不了/去不了/不参加
+  还没想好/对
+meeting-noted-running: 您的话转给召集人了。会已经开始了，到了会场请回复“我到了”，我给您签到。
+meeting-undecided: 名单我先不动。能来请回复“我来开会”，不来请回复“不来开会”。
 meeting-expected: 好的，“{title}”算上您了：{time}，{place}。到了跟我说一声“我到了”；临时有事，回复“不来开会了”。
 meeting-excused: |-
   好的，“{title}”这次会就不等您了，谢谢您告诉我。
@@ -124,7 +128,7 @@ meeting-not-expected: 好的，没关系。接下来的会，名单里没有算�
 
 # 拿不准是不是投票，先问，不记票。
 poll-confirm: “{title}”，您是想选“{text}”，对吗？回复“对”才记上这一票。
-poll-confirm-reason: “{title}”，您是想选“{text}”，对吗？回复“对”就记上这一票，您刚才的话放进讨论，不写名字。
+poll-confirm-reason: “{title}”，您是想选“{text}”，对吗？回复“对”才记上这一票。选了它，您刚才的话会放进讨论，不写名字。
 poll-which: |-
   这一票还没有记。您选哪个？请回个数字：
   {options}
@@ -132,7 +136,7 @@ poll-noted: |-
   您的话召集人看得到，票还没有记。要投票，请回个数字：
   {options}
 poll-noted-voted: 记下了，召集人看得到。您刚才选的还算数，想改请回复“改票”。
-poll-noted-publish: 记下了，召集人看得到；愿意不写名字给邻居看，回复“公开”。您投的票还算数，想改请回复“改票”。
+poll-noted-publish: 记下了，召集人看得到；愿意不写名字给邻居看，回复“公开”。您原来投的票没有变，想改请回复“改票”。
 poll-unchanged: |-
   您刚才选的还算数。想改，请回个数字：
   {options}
@@ -141,7 +145,7 @@ poll-asked: |-
   您问的也转给召集人了。想好了，回复“投票”。
 poll-asked-voted: |-
   {list}
-  您刚才选的还算数，问的话也转给召集人了。
+  您问的也转给召集人了。刚才选的还算数，想改请回复“改票”。
 
 # 投票以后
 poll-counted: |-
@@ -228,24 +232,32 @@ negotiation-invited: |-
   {time}在{place}见面。
 negotiation-meeting: "{name}“{title}”约在{time}，{place}，请您来。"
 negotiation-code-used: 这个码已经用过了，或者协商已经结束。请找给您码的工作人员。
-negotiation-stated: 记在“{title}”里了，只有主持的人看得到。要是您说的是别的事，比如报修，回复“别的事”。
+negotiation-danger: 要是眼下有危险，别等，马上打 110 或 120。
+negotiation-stated: |-
+  记在“{title}”里了，只有主持的人看得到。要是您说的是别的事，比如报修，回复“别的事”。
+  {next}
 negotiation-not-meant-options: 别的事/是别的事/这是别的事/另外的事/报修/我要报修
 negotiation-asked: |-
   各方说好的是：{summary}
+  各方都看得到的方案：{list}
   约在{time}，{place}见面。
   您的话转给“{title}”的主持人了，对方看不到。要是您说的是别的事，回复“别的事”。
+  {next}
 negotiation-stated-terms: |-
   您的话转给主持人了，对方看不到。下面的内容现在不算您确认，请一字一句看清楚：
   {summary}
   想好了再回复“同意”或者“不同意”，不着急。
   要是“{text}”是要报修，回复“别的事”，我另外登记。
+  {next}
 negotiation-stated-confirmed: |-
   您的话转给主持人了，对方看不到。您先前的确认还算数；想收回，请回复“不同意”。
   要是“{text}”是要报修，回复“别的事”，我另外登记。
+  {next}
 negotiation-photo: 照片存到“{title}”里了，只有主持的人看得到。
 negotiation-share: |-
   记在“{title}”里了。要作为您的方案给对方看吗？
   {options}
+  {next}
 negotiation-share-options: |-
   给对方看/可以/好/好的/行/要/是/给他看/给她看/告诉他/告诉她/跟他说/跟她说/你跟他说/你跟她说/跟对方说/发给对方/发给他/发给她/转给对方
   不给，只让主持人知道/不给/不要/不用/先不/别给他看/别告诉他

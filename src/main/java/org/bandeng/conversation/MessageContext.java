@@ -12,6 +12,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.state.StoredConversation;
+import org.bandeng.conversation.state.StoredSubject;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
@@ -26,6 +27,7 @@ import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.question.QuestionSubject;
+import org.bandeng.notification.ChatQuestion;
 import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
 
@@ -191,6 +193,11 @@ public record MessageContext(
         return before.passedOnAt() == null
                 ? resident.isWithStaff()
                 : situation.sender().withStaff();
+    }
+
+    /** Returns the feature's message that the sender's last words followed. */
+    public Optional<ChatQuestion> lastSubject() {
+        return Optional.ofNullable(before.subject()).map(StoredSubject::question);
     }
 
     /** Returns whether a dialog is waiting for an answer. */

@@ -44,6 +44,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
     private static final Pattern BEFORE_REASON = Pattern.compile("(?<=同意|赞成|支持|反对)(?=因为|但是|不过)");
 
     private static final Pattern NUMBER = Pattern.compile("(?:方案|选项|第){0,2}([1-9一二三四五六七八九])[个项号条种]?(?:方案|选项)?");
+    private static final Pattern PICKED = Pattern.compile("(?<![不别没])(?:选|投|改成)" + NUMBER);
     private static final Pattern ADDRESS_GOES_ON = Pattern.compile("[0-9号栋幢楼层室点]|单元");
     private static final Pattern STANCE = Pattern.compile("同意|赞成|赞同|支持|反对");
     private static final Pattern AGREES = Pattern.compile("没有?(?:啥|什么)?意见|不反对|没有?异议");
@@ -78,6 +79,11 @@ public record OptionReader(ChatQuestion question, Recency recency) {
 
     static String withoutGeneralWords(String text) {
         return normalize(text).replaceAll("小区|社区|是否|什么|怎么|我们|[0-9]+号?楼?", " ");
+    }
+
+    /** Returns the value of the option that longer words pick by its number: 停车那个我选1. */
+    Optional<String> pickedIn(String text) {
+        return PICKED.matcher(text).results().reduce((first, last) -> last).flatMap(found -> byNumber(found.group(1)));
     }
 
     static boolean hasStance(String text) {

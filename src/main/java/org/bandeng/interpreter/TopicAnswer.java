@@ -46,44 +46,68 @@ public record TopicAnswer(OptionReader reader, String text) {
             return !match.value().isEmpty();
         }
         String answer = text.replace(match.comment(), "");
-        if (!question.isPoll()) {
-            // After other words, it may be a quotation or depend on them.
-            return reader.isExactly(match.value(), answer) && text.startsWith(answer);
+        boolean alone = match.comment().isEmpty();
+        // After other words, an answer may be a quotation or depend on them.
+        if (!text.startsWith(answer)) {
+            return false;
         }
-        if (OptionReader.hasStance(answer) || OptionReader.hasOnlyNumbers(answer)) {
-            return true;
-        }
-        // In 铁椅，冬天没法坐 the first words only say what the rest is about.
-        return (reader.isExactly(match.value(), answer) && !QuestionForms.isQuestion(match.comment()))
-                || (match.comment().isEmpty() && repeatsCaption());
+        return question.isPoll()
+                ? isPlainVote(answer, match)
+                : reader.isExactly(match.value(), answer) && (alone || question.isAboutMediation());
     }
 
-    private boolean repeatsCaption() {
+    private boolean isPlainVote(String answer, OptionReader.Match match) {
+        List<String> chosen = withValue(match.value())
+                .map(option -> List.of(option.caption()))
+                .orElse(captions());
+        boolean named = reader.isExactly(match.value(), answer) || repeats(answer, chosen);
+        boolean forOrAgainst = reader.takesStance()
+                || options().size() == 2
+                || reader.question().type() == ChatQuestion.Type.MULTIPLE_CHOICE;
+        // In 换成木椅，那是浪费钱 the option's name only says what the rest is about.
+        return OptionReader.hasOnlyNumbers(answer)
+                || (OptionReader.hasStance(answer)
+                        ? named || forOrAgainst
+                        : named && match.comment().isEmpty());
+    }
+
+    private static boolean repeats(String text, List<String> captions) {
         return IntStream.range(1, text.length())
                 .mapToObj(end -> text.substring(end - 1, end + 1))
-                .anyMatch(pair -> captions().stream().anyMatch(caption -> caption.contains(pair)));
+                .anyMatch(pair -> captions.stream().anyMatch(caption -> caption.contains(pair)));
     }
 
     /** Guesses the one option that the words favour. It is only good for asking back. */
     public Optional<ChatQuestion.Option> likely() {
-        return Clauses.itemized(text).stream()
+        return chosen().or(() -> Clauses.itemized(text).stream()
                 .flatMap(clause -> favouredIn(clause).stream())
                 .findFirst()
-                .filter(first ->
-                        !QuestionForms.isQuestion(text) || reader.match(text).isPresent());
+                .filter(first -> !QuestionForms.isQuestion(text)));
+    }
+
+    /** Returns the option that the words seem to choose, and not only to praise. */
+    public Optional<ChatQuestion.Option> chosen() {
+        return namedIn(text).or(() -> reader.pickedIn(text).flatMap(this::withValue));
+    }
+
+    private Optional<ChatQuestion.Option> namedIn(String words) {
+        return reader.match(words).map(OptionReader.Match::value).flatMap(this::withValue);
+    }
+
+    private Optional<ChatQuestion.Option> withValue(String value) {
+        return options().stream().filter(option -> option.value().equals(value)).findFirst();
     }
 
     private Optional<ChatQuestion.Option> favouredIn(String clause) {
-        String named = reader.match(clause).map(OptionReader.Match::value).orElse("");
-        return options().stream()
-                .filter(option -> option.value().equals(named))
-                .findFirst()
-                .or(() -> pointedAt(clause)
-                        .filter(option -> OptionReader.negates(clause) == OptionReader.isNegative(option)
+        // 木头的太贵 names an option only to object to it.
+        boolean objects = AnswerPatterns.describesProblem(clause) || clause.contains("太");
+        return namedIn(clause).or(() -> pointedAt(clause)
+                .filter(option -> !objects && OptionReader.negates(clause) == OptionReader.isNegative(option)));
+    }
 
-                                // 木头的太贵 names an option only to object to it.
-                                && !AnswerPatterns.describesProblem(clause)
-                                && !clause.contains("太")));
+    /** Returns whether the words say 同意, 反对 or the like. */
+    public boolean takesSide() {
+        return OptionReader.hasStance(text);
     }
 
     /** 同意 names nothing, so it stands for the words of the question. */
@@ -110,9 +134,15 @@ public record TopicAnswer(OptionReader reader, String text) {
     /** Returns whether the words take a side, or repeat a word of the question or of a poll's option. */
     public boolean namesMatter() {
         ChatQuestion question = reader.question();
-        return OptionReader.hasStance(text)
+        return takesSide()
                 || SharedCharacters.sharedWords(OptionReader.withoutGeneralWords(text), question.context()) > 0
-                || (question.isPoll() && repeatsCaption());
+                || namesOption();
+    }
+
+    /** Returns whether the words repeat a word of a poll's option, or pick its number. */
+    public boolean namesOption() {
+        return reader.question().isPoll()
+                && (repeats(text, captions()) || reader.pickedIn(text).isPresent());
     }
 
     /** Returns the words without the characters of a name, however it was shortened. */

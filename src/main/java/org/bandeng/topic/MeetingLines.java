@@ -76,6 +76,11 @@ public final class MeetingLines {
                 || (!named.group("task").isEmpty() && people.keySet().stream().anyMatch(line::startsWith))) {
             return Optional.empty();
         }
+        // In 赵师傅办，费用业委会负责 a colleague has the task already.
+        if (Stream.of(line.substring(0, named.start()).split("[,，。\\s]+")).anyMatch(clause -> people.keySet().stream()
+                .anyMatch(name -> clause.contains(name) && content(clause, name).isEmpty()))) {
+            return Optional.empty();
+        }
         String owner = ChineseDates.DAY.matcher(named.group("who")).replaceAll("");
         String rest = named.replaceFirst("${before}，${task}");
         String follower = colleagueIn(namesIn(FOLLOWS_UP, rest), people).orElse("我");

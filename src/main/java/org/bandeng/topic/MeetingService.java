@@ -83,9 +83,9 @@ public class MeetingService implements JobHandler {
         return end(id).then(topics.removeMeeting(id));
     }
 
-    /** Signs in people without WeChat; commas or blanks separate their names. */
+    /** Signs in people without WeChat; commas, blanks or 和 separate their names. */
     public Mono<Void> signIn(long id, String names) {
-        return Flux.fromArray(names.split("[、,，。;；\\s]+"))
+        return Flux.fromArray(names.split("[、,，。;；\\s]+|(?<=\\p{L}{2})[和跟](?=\\p{L}{2})"))
                 .filter(name -> !name.isEmpty())
                 .concatMap(name -> participants.add(id, Participant.Role.ATTENDEE, null, name))
                 .then();

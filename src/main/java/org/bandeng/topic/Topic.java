@@ -63,6 +63,11 @@ public record Topic(
         return (title + "\n" + decision).strip();
     }
 
+    /** Names it as the subject of residents' remarks. */
+    public String subject() {
+        return "topic:" + id;
+    }
+
     public boolean isActive() {
         return status == Status.OPEN || status == Status.DECIDED;
     }

@@ -160,8 +160,9 @@ public class TopicNotifications {
     private Mono<Void> broadcast(Topic topic, Notice notice) {
         return ratings.askedByTicket(topic)
                 .collectList()
-                .delayUntil(asked ->
-                        asked.isEmpty() ? Mono.empty() : notifications.send(asked, notice("topic-done", topic)))
+                .delayUntil(asked -> asked.isEmpty()
+                        ? Mono.empty()
+                        : notifications.send(asked, notice("topic-done", topic).asking(newsOf(topic))))
                 .flatMap(asked -> involved(topic)
                         .filter(each -> !asked.contains(each))
                         .collectList()

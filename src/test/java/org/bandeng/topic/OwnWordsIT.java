@@ -33,11 +33,16 @@ class OwnWordsIT extends TownStories {
         assertThat(li.says("几点开会")).contains("19:00在花廊").hasLineCount(3);
         assertThat(li.says("在哪儿开")).contains("19:00在花廊");
         assertThat(li.says("晚上的会我参加")).contains("我来开会", "不来开会");
-        assertThat(li.says("1")).contains("算上您了");
+        assertThat(li.says("好的")).contains("名单我先不动");
+        assertThat(li.says("我来")).contains("算上您了");
         li.says("铁椅子冬天冰屁股");
-        hears(convenor, "在哪儿开");
+        hears(convenor, "几点开会");
+        assertThat(heard(convenor, "remark")).hasSize(1);
+        assertThat(page("/inbox").html()).contains("/inbox/residents/" + idOf(li));
+        assertThat(page(topic).select("#remarks a").eachAttr("href")).contains("/inbox/residents/" + idOf(li));
         assertThat(page(topic).text()).contains("几点开会", "冰屁股");
         assertThat(publicText(topic)).doesNotContain("几点", "冰屁股");
+        li.says("好的");
         li.says("公开");
         assertThat(publicText(topic)).contains("冰屁股");
         assertThat(li.says("花廊的路灯坏了")).contains("编号");
@@ -54,6 +59,7 @@ class OwnWordsIT extends TownStories {
         assertThat(li.says("对对对")).contains("您选的是：换成木椅");
         assertThat(publicText(topic)).contains("收到 1 票", "冬天没法坐");
         assertThat(page("/inbox/residents/" + idOf(li)).text()).doesNotContain("木头的好", "对吗");
+        assertThat(li.says("椅子那个我想了想改成3")).contains("“不换”，对吗");
         assertThat(li.says("楼道铁门关不上了")).contains("编号");
     }
 
@@ -63,6 +69,8 @@ class OwnWordsIT extends TownStories {
         meeting(OPTIONS);
         hears(li, "想听您的意见");
         stewardChen.says("开会");
+        assertThat(li.says("我还没到呢路上等我一会儿")).contains("我到了");
+        assertThat(stewardChen.says("到会的有张阿姨和王和平")).contains("2 位");
         stewardChen.says("决定换六张木椅，物业负责，一周内");
 
         assertThat(stewardChen.says("散会")).contains("提前截止");
@@ -101,14 +109,32 @@ class OwnWordsIT extends TownStories {
         assertThat(page(topic).text()).contains("李女士 我一个人住，有点怕他", "李女士 行吧，就这么着");
         li.says("同意");
         assertThat(li.says("啥时候给钱")).contains("确认还算数");
-        parties.get(1).says("同意");
+        assertThat(li.says("我反悔了，刚才的不算")).contains("不算您确认");
+        assertThat(parties.get(1).says("同意")).contains("等各方都确认");
+        li.says("同意");
         hears(li, "各方都确认了");
         clock.goOn(Duration.ofDays(9));
 
         assertThat(li.says("他钱还没给我呢")).contains("主持");
         assertThat(page(topic).text()).contains("他钱还没给我呢");
         assertThat(page("/inbox/residents/" + idOf(li)).text()).doesNotContain("怕他", "还没给", "2000");
+        li.says("谢谢");
+        assertThat(li.says("我提议他再赔两百")).contains("主持");
         assertThat(li.says("我家在2号楼2单元301，马桶堵了")).contains("编号");
+    }
+
+    @Test
+    void aLateConsentIsAskedForAgain() throws Exception {
+        String topic = sends(TOPICS, "/closed", "title=漏水赔偿", "parties=李女士\n周先生");
+        TestResident li = TestResident.of(program);
+        li.says(page(topic).selectFirst("#parties code").text());
+        li.says("我要他赔2000");
+        sends(topic, "/meeting", "meetingAt=" + today() + "T19:00", "venue=调解室");
+        hears(li, "调解室");
+
+        assertThat(li.says("给对方看")).contains("还没有给对方看", "赔2000");
+        assertThat(li.says("给对方看")).contains("各方的方案");
+        assertThat(li.says("现在谈到哪一步了")).contains("赔2000");
     }
 
     private static TestResident joining(String code) {

@@ -30,7 +30,6 @@ class RemarkCommands implements ChatFeature {
     private final ActivityNotices notices;
     private final RemarkService remarks;
     private final NotificationService notifications;
-
     private final PublicAddress address;
 
     /** @param page the path of the page that lists its remarks */

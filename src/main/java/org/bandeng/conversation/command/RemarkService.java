@@ -32,11 +32,15 @@ public class RemarkService {
     public record About(
             String subject, String title, @Nullable StaffId author, String page) {}
 
-    /** The bot keeps the conversation, so that the resident can still sign up. If the author has left, all staff are asked. */
+    /** The bot keeps the conversation, so that the resident can still sign up.  */
     public Mono<Void> passOn(About about, String words, MessageContext context) {
-        return remarks.add(about.subject, about.author, context.messageId())
-                .then(push(about, words, context))
-                .then(Mono.justOrEmpty(about.author).filterWhen(staff::isActive).hasElement())
+        return push(about, words, context).then(queue(about.subject, about.author, context));
+    }
+
+    /** Puts the conversation into the author's queue. If the author has left, all staff are asked. */
+    public Mono<Void> queue(String subject, @Nullable StaffId author, MessageContext context) {
+        return remarks.add(subject, author, context.messageId())
+                .then(Mono.justOrEmpty(author).filterWhen(staff::isActive).hasElement())
                 .flatMap(present -> present ? Mono.empty() : residents.handOver(context.sender()));
     }
 

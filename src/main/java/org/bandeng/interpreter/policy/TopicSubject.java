@@ -114,7 +114,7 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
     }
 
     private Turn withAttempts() {
-        if (isOtherProblem() || !stays(turn.decision().meant())) {
+        if (isOtherProblem() || isOtherRequest() || !stays(turn.decision().meant())) {
             return turn;
         }
         boolean asks = said.isQuestion() && turn.first();
@@ -127,6 +127,14 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
                 .flatMap(Optional::stream)
                 .map(Decision::of)
                 .toList());
+    }
+
+    /** 老年证怎么办 names something that the office has a script for, and the topic does not. */
+    private boolean isOtherRequest() {
+        return !isOnTopic()
+                && said.sureCategory()
+                        .filter(script -> script.answersQuestions() && said.namesThing(script))
+                        .isPresent();
     }
 
     private Command toFeature(String ending) {
@@ -190,16 +198,21 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
                         said.namesThing(script) && !said.read(answer.matter()).namesThing(script))
                 .isPresent();
         // The slide on the square shares only a place with the benches there, and 铁门 only a character with 铁椅.
-        boolean named = answer.without(said.hasAddress() ? NewMatter.placeIn(said.words()) : "")
-                .namesMatter();
+        boolean named = answer.namesOption()
+                || answer.without(said.hasAddress() ? NewMatter.placeIn(said.words()) : "")
+                        .namesMatter();
         return named || (answer.isOnTopic() && said.parts().size() > 1 && !otherThing && !said.hasAddress())
                 ? isReportOnTopic(otherThing)
                 : isReportOffTopic(otherThing);
     }
 
     private boolean isReportOnTopic(boolean otherThing) {
-        boolean fault = said.statesFault() || said.today().isPresent();
-        return !said.isPastOrSupposed() && (namesOtherPlace() ? fault || otherThing : fault && otherThing);
+        boolean pressing = said.today().isPresent();
+        boolean fault = said.statesFault() || pressing;
+        return !said.isPastOrSupposed()
+                && (namesOtherPlace()
+                        ? fault || otherThing
+                        : (fault && otherThing) || (pressing && said.statesFault() && !asked.isAboutMediation()));
     }
 
     private boolean isReportOffTopic(boolean otherThing) {
@@ -215,7 +228,7 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
     private boolean namesOtherPlace() {
         return said.hasAddress()
                 && !said.place().wide()
-                && !said.read(asked.context())
+                && !said.read(new TopicAnswer(asked, said.text()).matter())
                         .place()
                         .places()
                         .containsAll(said.place().places());

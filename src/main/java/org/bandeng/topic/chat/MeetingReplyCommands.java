@@ -59,7 +59,13 @@ class MeetingReplyCommands implements ChatFeature {
                 ChatCommand.of(ATTENDANCE, (arguments, context) -> topics.find(arguments.number())
                         .filter(this::takesReplies)
                         .filterWhen(topic -> notices.concerns(topic, context.resident(), context.directory()))
-                        .flatMap(topic -> arguments.option() == 1 ? accept(topic, context) : decline(topic, context))),
+                        .flatMap(topic -> switch (arguments.option()) {
+                            case 1 -> accept(topic, context);
+                            case 2 -> decline(topic, context);
+                            default ->
+                                Mono.just(notices.notice("meeting-undecided", topic)
+                                        .asking(TopicNotifications.newsOf(topic)));
+                        })),
                 ChatCommand.learned("meeting-no", (arguments, context) -> justInvitedTo(context)
                         .flatMap(topic -> decline(topic, context))));
     }
@@ -96,6 +102,15 @@ class MeetingReplyCommands implements ChatFeature {
      * @param opinion whether the words are about the matter itself
      */
     Mono<Notice> ask(Topic topic, String words, boolean opinion, MessageContext context) {
+        if (topic.chairId() != null) {
+            // The meeting has begun, so the words may be an arrival.
+            return participants
+                    .of(topic.id(), Participant.Role.ATTENDEE)
+                    .all(each -> !context.sender().equals(each.residentId()))
+                    .filter(absent -> absent && !opinion)
+                    .map(any ->
+                            notices.notice("meeting-noted-running", topic).asking(TopicNotifications.newsOf(topic)));
+        }
         return isExpected(topic, context)
                 .filter(any -> takesReplies(topic))
                 .filterWhen(expected -> mayAnswer(topic, words, context)

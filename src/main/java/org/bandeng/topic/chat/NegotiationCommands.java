@@ -9,7 +9,6 @@ import static org.bandeng.topic.Participant.Role.PARTY;
 import static org.bandeng.topic.chat.PartyStatements.SHARE;
 import static org.bandeng.topic.chat.PartyStatements.STATEMENT;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import lombok.RequiredArgsConstructor;
@@ -96,8 +95,8 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
                     notices.notice(participant.role() == MEMBER ? "negotiation-member" : "negotiation-adviser", topic)
                             .asking(ChatQuestion.of(TEXT, STATEMENT, topic.id())));
         }
-        return withOffers("negotiation-open", topic)
-                .map(notice -> notice.with("text", participant.name()).asking(listening(topic)));
+        return statements.withOffers("negotiation-open", topic).map(notice -> notice.with("text", participant.name())
+                .asking(listening(topic)));
     }
 
     /** Ends a reply with the mediator's oldest request that the sender has not answered, if there is one. */
@@ -113,18 +112,6 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
 
     private static ChatQuestion listening(Topic topic) {
         return ChatQuestion.of(ChatQuestion.Type.STATEMENTS, STATEMENT, topic.id());
-    }
-
-    private Mono<Notice> withOffers(String notice, Topic topic) {
-        return topics.entries(topic.id(), TopicEntry.Kind.OFFER)
-                .collectMap(
-                        TopicEntry::author,
-                        offer -> notifications.text(Notice.of("negotiation-offer-line")
-                                .with("name", offer.author())
-                                .with("count", offer.round())
-                                .with("text", offer.content())),
-                        LinkedHashMap::new)
-                .map(offers -> notices.notice(notice, topic).with("list", offers.values()));
     }
 
     private Mono<Notice> state(Arguments arguments, MessageContext context) {
@@ -164,7 +151,7 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
         return topics.makeOffer(topic.id(), entry.id())
                 .then(service.announceOffer(topic.id(), entry.residentId()))
                 .then(notices.toConvenor(topic, notices.notice("negotiation-attention", topic)))
-                .then(withOffers("negotiation-offered", topic));
+                .then(statements.withOffers("negotiation-offered", topic));
     }
 
     /** 给他看，不过要把药名去掉 is no consent to showing these words. */

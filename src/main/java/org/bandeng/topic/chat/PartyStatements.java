@@ -1,11 +1,15 @@
 package org.bandeng.topic.chat;
 
 import java.time.Clock;
+import java.util.LinkedHashMap;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.RemarkService;
+import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
 import org.bandeng.topic.NegotiationService;
 import org.bandeng.topic.Participant;
 import org.bandeng.topic.ParticipantRepository;
@@ -31,6 +35,8 @@ class PartyStatements {
     private final TopicRepository topics;
     private final ParticipantRepository participants;
     private final TopicNotifications notices;
+    private final NotificationService notifications;
+    private final RemarkService remarks;
     private final Clock clock;
 
     /**
@@ -42,7 +48,8 @@ class PartyStatements {
         return participants
                 .find(topic.id(), context.sender())
                 .filter(any -> topic.closed() && (topic.isActive() || topic.status() == Topic.Status.DONE))
-                .flatMap(author -> alertMediator(topic, context)
+                .flatMap(author -> remarks.queue(topic.subject(), topic.convenorId(), context)
+                        .then(alertMediator(topic, context))
                         .then(topics.addEntry(
                                 topic.id(),
                                 TopicEntry.Kind.STATEMENT,
@@ -52,7 +59,16 @@ class PartyStatements {
                                 words.isEmpty() ? context.media() : null))
                         .flatMap(entry -> words.isEmpty()
                                 ? Mono.just(notices.notice("negotiation-photo", topic))
-                                : reply(topic, author, entry, words, context)));
+                                : afterLateConsent(topic, words, context)
+                                        .switchIfEmpty(Mono.defer(() -> reply(topic, author, entry, words, context)))))
+                .map(reply -> withNumbers(reply, context.read(words, "")));
+    }
+
+    /** The mediator may not look for hours. */
+    private Notice withNumbers(Notice reply, Message said) {
+        return said.mayTellOfHarm() || said.dangerSign().isPresent()
+                ? reply.with("next", notifications.text(Notice.of("negotiation-danger")))
+                : reply;
     }
 
     /** WeChat allows few messages, so a run of statements sends one. */
@@ -76,16 +92,49 @@ class PartyStatements {
             return Mono.just(notices.notice(SHARE, topic)
                     .asking(ChatQuestion.choice(SHARE, entry).asFollowUp()));
         }
-        return Mono.just(notices.notice(context.isQuestion(words) ? "negotiation-asked" : "negotiation-stated", topic)
-                .with("summary", topic.status() == Topic.Status.OPEN ? "" : topic.decision())
-                .asking(ChatQuestion.choice(NOT_MEANT, entry)
-                        .withContext(topic.keywords())
-                        .asFollowUp()));
+        String name = context.isQuestion(words) ? "negotiation-asked" : "negotiation-stated";
+        boolean seesOffers = topic.status() == Topic.Status.OPEN && author.role() != Participant.Role.MEMBER;
+        return (seesOffers ? withOffers(name, topic) : Mono.just(notices.notice(name, topic)))
+                .map(reply -> reply.with("summary", topic.status() == Topic.Status.OPEN ? "" : topic.decision())
+                        .asking(ChatQuestion.choice(NOT_MEANT, entry)
+                                .withContext(topic.keywords())
+                                .asFollowUp()));
+    }
+
+    Mono<Notice> withOffers(String notice, Topic topic) {
+        return topics.entries(topic.id(), TopicEntry.Kind.OFFER)
+                .collectMap(
+                        TopicEntry::author,
+                        offer -> notifications.text(Notice.of("negotiation-offer-line")
+                                .with("name", offer.author())
+                                .with("count", offer.round())
+                                .with("text", offer.content())),
+                        LinkedHashMap::new)
+                .map(offers -> notices.notice(notice, topic).with("list", offers.values()));
+    }
+
+    /** Another message may have come between the question and its answer, so the bot shows the words and asks again. */
+    private Mono<Notice> afterLateConsent(Topic topic, String words, MessageContext context) {
+        Notice again = notices.notice("negotiation-share-unclear", topic);
+        return Mono.justOrEmpty(notifications
+                        .render(again.asking(ChatQuestion.choice(SHARE, 0)))
+                        .notice()
+                        .question())
+                .filter(asked -> words.startsWith(asked.options().get(0).caption()))
+                .flatMapMany(any -> topics.entries(topic.id(), TopicEntry.Kind.STATEMENT))
+                .filter(entry ->
+                        context.sender().equals(entry.residentId()) && (entry.awaitsConsent() || entry.isWithheld()))
+                .takeLast(1)
+                .next()
+                .map(entry -> again.with("text", entry.content())
+                        .asking(ChatQuestion.choice(NegotiationService.SHARE_REQUEST, entry.id())
+                                .asFollowUp()));
     }
 
     private Mono<Notice> besideTerms(Topic topic, Participant party, String words, MessageContext context) {
-        // Whoever names another amount must not be bound by the other side's yes a moment later.
-        boolean stands = party.confirmed() && (context.isQuestion(words) || !TopicEntry.namesAmount(words));
+        // Any statement may take the confirmation back, and its writer must not be bound by the other side's yes a
+        // moment later.
+        boolean stands = party.confirmed() && context.isQuestion(words) && !TopicEntry.namesAmount(words);
         Notice reply = notices.notice(stands ? "negotiation-stated-confirmed" : "negotiation-stated-terms", topic);
         return participants
                 .confirm(topic.id(), party.id(), stands)

@@ -36,7 +36,7 @@ class TopicCommands implements ChatFeature {
     /** Turns an entry into an ordinary message, for a resident who meant something else. */
     static final String NOT_MEANT = "topic-not-meant";
 
-    /** Takes the words after the bot has asked for an opinion. */
+    /** Names the reply that invites an opinion. */
     static final String OPINION = "topic-opinion";
 
     private static final int LISTED = 9;
@@ -55,7 +55,7 @@ class TopicCommands implements ChatFeature {
     private final ParticipantRepository participants;
     private final TopicNotifications notices;
     private final FeatureQuestions questions;
-
+    private final TopicStates states;
     private final PollCommands polls;
     private final NegotiationCommands negotiations;
 
@@ -78,7 +78,6 @@ class TopicCommands implements ChatFeature {
                         (arguments, context) -> show(arguments.number(), context),
                         ChatCommand.Flag.SCANNED),
                 ChatCommand.of(TopicNotifications.COMMENT, this::comment),
-                ChatCommand.of(OPINION, this::opinion),
                 ChatCommand.learned("topic-publish", (arguments, context) -> publish(context), CONFIDENTIAL),
                 ChatCommand.of("topic-rating", this::rate),
                 ChatCommand.of(NOT_MEANT, this::takeBack),
@@ -92,9 +91,8 @@ class TopicCommands implements ChatFeature {
 
     /** 我提议他赔两千 is meant for the mediator, and all staff would read it as a proposal. */
     private Mono<Notice> proposeUnlessParty(Arguments arguments, MessageContext context) {
-        return questions
-                .justAsked(context)
-                .any(ChatQuestion::isAboutMediation)
+        return participants
+                .isInClosedTopic(context.sender())
                 .flatMap(party -> party ? Mono.empty() : propose(arguments, context));
     }
 
@@ -155,27 +153,16 @@ class TopicCommands implements ChatFeature {
         if (topic.closed()) {
             return negotiations.show(topic, context);
         }
-        Notice status = notices.status(topic);
         return polls.ask(topic, context)
-                .switchIfEmpty(polls.result(topic).map(lines -> (topic.status() == Topic.Status.OPEN
-                                ? status.asking(ChatQuestion.of(TEXT, OPINION, topic.id())
-                                        .withContext(topic.keywords()))
-                                : status.question() == null ? status.asking(TopicNotifications.newsOf(topic)) : status)
-                        .with("list", lines)));
+                .switchIfEmpty(states.status(topic, context.sender())
+                        .flatMap(status -> polls.result(topic).map(lines -> status.with("list", lines))));
     }
 
-    /** The bot has said that it publishes a reason for or against. Any other words are left to the subject. */
-    private Mono<Notice> opinion(Arguments arguments, MessageContext context) {
-        String words = arguments.words();
-        return STANCE.matcher(words).find() && !context.isQuestion(words) && VoteReasons.isPublic(words)
-                ? comment(arguments, context)
-                : Mono.empty();
-    }
-
-    /** Publishes the words that the last reply has kept private. */
+    /** Publishes the words that a reply has just kept private. A 好的 in between leaves that reply as the subject. */
     private Mono<Notice> publish(MessageContext context) {
         return questions
                 .justAsked(context)
+                .switchIfEmpty(Mono.justOrEmpty(context.lastSubject()))
                 .filter(asked -> asked.command().equals(NOT_MEANT))
                 .next()
                 .flatMap(asked -> topics.entry(asked.subject()))
@@ -183,11 +170,16 @@ class TopicCommands implements ChatFeature {
                 .flatMap(entry -> concerning(entry.topicId(), context)
                         .filter(topic -> topic.isActive() && VoteReasons.isPublic(entry.content()))
                         .flatMap(topic -> service.comment(
-                                        topic.id(), context.sender(), TopicEntry.Kind.COMMENT, "", entry.content())
+                                        topic.id(), context.sender(), statedSide(entry.content()), "", entry.content())
                                 .delayUntil(published -> topics.deleteEntry(topic.id(), entry.id()))
                                 .map(published ->
                                         notices.notice("topic-published", topic).asking(after(topic, published))))
                         .defaultIfEmpty(Notice.of("topic-not-published")));
+    }
+
+    /** In 物业不同意 the side is somebody else's. */
+    private static TopicEntry.Kind statedSide(String words) {
+        return STANCE.matcher(words.replaceFirst("^我", "")).lookingAt() ? stance(words) : TopicEntry.Kind.COMMENT;
     }
 
     /** Keeps the topic as the subject, and lets the next message take the entry back. */

@@ -1,18 +1,20 @@
 package org.bandeng.topic.chat;
 
+import java.time.Clock;
 import java.util.Optional;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.FeatureQuestions;
 import org.bandeng.conversation.command.RemarkService;
 import org.bandeng.dialog.YesNo;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.TopicAnswer;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.poll.Poll;
 import org.bandeng.poll.PollRepository;
 import org.bandeng.poll.PollService;
-import org.bandeng.topic.Participant;
-import org.bandeng.topic.ParticipantRepository;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicEntry;
 import org.bandeng.topic.TopicNotifications;
@@ -26,13 +28,14 @@ import reactor.core.publisher.Mono;
 class TopicRemarks {
 
     private final TopicRepository topics;
-    private final ParticipantRepository participants;
+    private final FeatureQuestions questions;
     private final PollRepository polls;
     private final PollService pollService;
     private final TopicNotifications notices;
     private final TopicStates states;
     private final MeetingReplyCommands meetings;
     private final RemarkService remarks;
+    private final Clock clock;
 
     private record Said(Topic topic, String words, MessageContext context) {
 
@@ -60,9 +63,11 @@ class TopicRemarks {
     private Mono<Notice> duringPoll(Said said, Poll poll, boolean voted) {
         TopicAnswer answer = new TopicAnswer(TopicNotifications.questionOf(poll), said.words);
         if (said.asks() && answer.likely().isEmpty()) {
-            return passOn(said).flatMap(entry -> withState(voted ? "poll-asked-voted" : "poll-asked", said, entry));
+            return askedInPoll(said, voted, answer.takesSide() || (voted && answer.isOnTopic()));
         }
-        if (!answer.isOnTopic() && meetings.mayAnswer(said.topic, said.words, said.context)) {
+        if (!answer.isOnTopic()
+                && answer.likely().isEmpty()
+                && (said.topic.chairId() != null || meetings.mayAnswer(said.topic, said.words, said.context))) {
             return withoutPoll(said);
         }
         Optional<ChatQuestion.Option> likely =
@@ -70,10 +75,16 @@ class TopicRemarks {
         // Such words show how their writer votes, so the inbox must not have them under a name.
         boolean secret = answer.isOnTopic() || likely.isPresent() || !VoteReasons.standsAlone(said.words);
         return (secret ? passOnUnnamed(said) : passOn(said))
-                .map(entry -> voted
+                .map(entry -> voted && (likely.isEmpty() || answer.chosen().isEmpty())
                         ? afterVote(said, poll, entry)
                         : likely.map(option -> suggestion(said, poll, option, entry))
                                 .orElseGet(() -> options(said, poll)))
+                .map(reply -> secret ? reply.asConfidential() : reply);
+    }
+
+    private Mono<Notice> askedInPoll(Said said, boolean voted, boolean secret) {
+        return (secret ? passOnUnnamed(said) : passOn(said))
+                .flatMap(entry -> withState(voted ? "poll-asked-voted" : "poll-asked", said, entry))
                 .map(reply -> secret ? reply.asConfidential() : reply);
     }
 
@@ -86,7 +97,9 @@ class TopicRemarks {
     }
 
     private Notice suggestion(Said said, Poll poll, ChatQuestion.Option option, long entry) {
-        boolean reason = VoteReasons.standsAlone(said.words) && VoteReasons.isPublic(said.words);
+        boolean reason = VoteReasons.standsAlone(said.words)
+                && VoteReasons.isPublic(said.words)
+                && !YesNo.isNo(Clauses.itemized(said.words).get(0));
         return notices.notice(reason ? "poll-confirm-reason" : "poll-confirm", said.topic)
                 .with("text", option.caption())
                 .asking(PollCommands.suggesting(poll, option, reason ? entry : 0));
@@ -101,22 +114,24 @@ class TopicRemarks {
         return passOn(said)
                 .flatMap(entry -> said.asks()
                         ? withState("topic-asked", said, entry)
-                        : meetings.ask(said.topic, said.words, said.isOnTopic(), said.context)
-                                .switchIfEmpty(askForRating(said))
-                                .defaultIfEmpty(noted(
-                                        mayBePublished(said) ? "topic-noted-publish" : "topic-noted", said, entry)));
+                        : questions
+                                .justAsked(said.context)
+                                .any(asked -> asked.command().equals(TopicCommands.OPINION))
+                                .flatMap(invited -> receipt(said, entry, invited || said.isOnTopic())));
     }
 
-    private static boolean mayBePublished(Said said) {
-        return said.topic.status() == Topic.Status.OPEN && said.isOnTopic() && VoteReasons.isPublic(said.words);
+    private Mono<Notice> receipt(Said said, long entry, boolean opinion) {
+        boolean publishable =
+                opinion && entry != 0 && said.topic.status() == Topic.Status.OPEN && VoteReasons.isPublic(said.words);
+        return meetings.ask(said.topic, said.words, opinion, said.context)
+                .switchIfEmpty(askForRating(said))
+                .defaultIfEmpty(noted(publishable ? "topic-noted-publish" : "topic-noted", said, entry));
     }
 
     private Mono<Notice> askForRating(Said said) {
-        return Mono.justOrEmpty(notices.status(said.topic).question())
+        return states.status(said.topic, said.context.sender())
+                .mapNotNull(Notice::question)
                 .filter(question -> question.type() == ChatQuestion.Type.RATING)
-                .filterWhen(question -> participants
-                        .of(said.topic.id(), Participant.Role.RATER)
-                        .all(rater -> !said.context.sender().equals(rater.residentId())))
                 .map(question ->
                         notices.notice("topic-noted-rating", said.topic).asking(question));
     }
@@ -131,18 +146,25 @@ class TopicRemarks {
     }
 
     private Mono<Long> passOn(Said said) {
-        return remarks.passOn(about(said.topic), said.words, said.context).then(keep(said));
+        return remarks.queue(said.topic.subject(), said.topic.convenorId(), said.context)
+                .then(passOnUnnamed(said));
     }
 
     private Mono<Long> passOnUnnamed(Said said) {
-        return keep(said)
-                .delayUntil(
-                        entry -> entry == 0 ? Mono.empty() : remarks.push(about(said.topic), said.words, said.context));
+        return isQuiet(said.topic).flatMap(quiet -> keep(said)
+                .delayUntil(entry -> quiet && entry != 0
+                        ? remarks.push(about(said.topic), said.words, said.context)
+                        : Mono.empty()));
+    }
+
+    /** A whole building answers at once, and WeChat allows few messages. So only the first of a run is pushed. */
+    private Mono<Boolean> isQuiet(Topic topic) {
+        return topics.entries(topic.id(), TopicEntry.Kind.FEEDBACK)
+                .all(entry -> entry.at().plus(Subject.GAP).isBefore(clock.instant()));
     }
 
     private RemarkService.About about(Topic topic) {
-        return new RemarkService.About(
-                "topic:" + topic.id(), topic.title(), topic.convenorId(), notices.inboxPage(topic));
+        return new RemarkService.About(topic.subject(), topic.title(), topic.convenorId(), notices.inboxPage(topic));
     }
 
     /** Returns the id of the private entry; 0 for a bare yes or no, which says nothing by itself. */

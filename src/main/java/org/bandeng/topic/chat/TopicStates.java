@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ResidentId;
+import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.poll.Poll;
@@ -14,11 +16,12 @@ import org.bandeng.poll.PollRepository;
 import org.bandeng.topic.ActionItem;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicNotifications;
+import org.bandeng.topic.TopicRatings;
 import org.bandeng.topic.TopicRepository;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
-/** Says where a public topic stands, in two lines: what holds now, and what comes next. */
+/** Says where a public topic stands. */
 @Component
 @RequiredArgsConstructor
 class TopicStates {
@@ -27,8 +30,25 @@ class TopicStates {
     private final PollRepository polls;
     private final TopicNotifications notices;
     private final NotificationService notifications;
+    private final TopicRatings ratings;
     private final Clock clock;
 
+    /** Returns the full notice of the topic's status. It asks for no rating that the resident has given, here or on a ticket. */
+    Mono<Notice> status(Topic topic, ResidentId resident) {
+        Notice status = notices.status(topic);
+        ChatQuestion news = TopicNotifications.newsOf(topic);
+        if (topic.status() == Topic.Status.OPEN) {
+            return Mono.just(status.asking(ChatQuestion.of(ChatQuestion.Type.NONE, TopicCommands.OPINION, topic.id())
+                    .withContext(topic.keywords())));
+        }
+        return status.question() == null
+                ? Mono.just(status.asking(news))
+                : ratings.scoreOf(topic, resident)
+                        .map(given -> notices.notice("topic-done", topic).asking(news))
+                        .defaultIfEmpty(status);
+    }
+
+    /** Returns two lines: what holds now, and what comes next. */
     Mono<String> of(Topic topic) {
         return present(topic).flatMap(present -> poll(topic).map(poll -> Stream.of(present, meeting(topic) + poll)
                 .filter(line -> !line.isEmpty())

@@ -68,6 +68,7 @@ class TopicController {
                 .addAttribute("reach", invitations.reachOfTopic(topic.id()))
                 .addAttribute("publicAddress", address.get().orElse(null))
                 .addAttribute("assignees", meetings.assignees())
+                .addAttribute("answerable", topics.answerableEntries(topic))
                 .addAttribute("colleagues", meetings.colleagues())
                 .addAttribute("volunteers", volunteers.confirmed(form.scope()))
                 .addAttribute("me", staff.find(form.user().id()))

@@ -32,6 +32,10 @@ class PlainAnswersTest {
             negotiation-terms | 同意 不同意         | 他老是一句话，不同意
             negotiation-share | 给对方看 不给       | 等我想好了，给对方看
             topic-attendance  | 我来开会 不来开会    | 我老伴有事，不来开会
+            topic-attendance  | 来 不来             | 来，不过不一定
+            poll              | 换成木椅 修铁椅 不换 | 换成木椅，那是浪费钱
+            poll              | 换成木椅 修铁椅 不换 | 换成木椅，我不同意
+            poll              | 同意装 不装         | 楼上的说，同意装
             topic-comment     | ''                 | 椅子早该换了
             """)
     void noReadingAnswersForTheSender(String command, String captions, String text) {
@@ -42,8 +46,8 @@ class PlainAnswersTest {
     @CsvSource(delimiter = '|', textBlock = """
             poll              | 换成木椅 修铁椅 不换 | 我选第二个       | 2
             poll              | 换成木椅 修铁椅 不换 | 木椅吧          | 1
-            poll              | 换成木椅 修铁椅 不换 | 不换，还很结实   | 3
-            poll              | 同意装 不装         | 太黑了，同意装   | 1
+            poll              | 换成木椅 修铁椅 不换 | 3，还很结实      | 3
+            poll              | 同意装 不装         | 同意装，太黑了   | 1
             negotiation-terms | 同意 不同意         | 我不同意，太少了 | 2
             """)
     void plainWordsAnswer(String command, String captions, String text, String value) {

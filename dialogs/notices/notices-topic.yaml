@@ -112,12 +112,13 @@ meeting-noted-ask: |-
   您的话转给召集人了。跟您确认一下，{time}在{place}的会：
   1. “我来开会”
   2. “不来开会”
+meeting-noted-expected: 您的话转给召集人了。开会的名单上还有您；要是来不了，请回复“不来开会”。
 # 第三行不显示，接的是“好的”这样看不出来不来的话。
 topic-attendance-options: |-
   我来开会/来/去/能来/参加
   不来开会/不来/不去/不来了/不去了/来不了/去不了/不参加
   还没想好/对
-meeting-noted-running: 您的话转给召集人了。会已经开始了，到了会场请回复“我到了”，我给您签到。
+meeting-noted-running: 您的话转给召集人了。要是您已经在会场，请回复“我到了”，我给您签到。
 meeting-undecided: 名单我先不动。能来请回复“我来开会”，不来请回复“不来开会”。
 meeting-expected: 好的，“{title}”算上您了：{time}，{place}。到了跟我说一声“我到了”；临时有事，回复“不来开会了”。
 meeting-excused: |-
@@ -234,7 +235,7 @@ negotiation-meeting: "{name}“{title}”约在{time}，{place}，请您来。"
 negotiation-code-used: 这个码已经用过了，或者协商已经结束。请找给您码的工作人员。
 negotiation-danger: 要是眼下有危险，别等，马上打 110 或 120。
 negotiation-stated: |-
-  记在“{title}”里了，只有主持的人看得到。要是您说的是别的事，比如报修，回复“别的事”。
+  记在“{title}”里了，只有主持的人看得到。想看方案或协议，回复“协商”；刚才是要报修，回复“别的事”。
   {next}
 negotiation-not-meant-options: 别的事/是别的事/这是别的事/另外的事/报修/我要报修
 negotiation-asked: |-
@@ -250,7 +251,7 @@ negotiation-stated-terms: |-
   要是“{text}”是要报修，回复“别的事”，我另外登记。
   {next}
 negotiation-stated-confirmed: |-
-  您的话转给主持人了，对方看不到。您先前的确认还算数；想收回，请回复“不同意”。
+  您的话转给主持人了，对方看不到。您先前的确认还算数，现在等对方确认；想收回，请回复“不同意”。
   要是“{text}”是要报修，回复“别的事”，我另外登记。
   {next}
 negotiation-photo: 照片存到“{title}”里了，只有主持的人看得到。

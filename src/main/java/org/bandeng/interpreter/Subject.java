@@ -52,10 +52,14 @@ public sealed interface Subject {
                 .or(() -> ticket);
     }
 
-    /** An announcement may arrive with a receipt, while the person is still describing their problem. */
+    /**
+     * An announcement may arrive with a receipt, while the person is still describing their problem. A topic's messages are mostly
+     * replies, so the person has moved on.
+     */
     private static boolean comesFirst(OfTicket about, Situation.Latest last, Message message) {
         boolean interrupts = last.question() != null
                 && last.question().type() == ChatQuestion.Type.NONE
+                && !last.question().isAboutTopic()
                 && !about.ours
                 && !QuestionForms.isQuestion(message.text());
         return interrupts || (!last.ours() && about.ticket.told().compareTo(last.age()) < 0);

@@ -23,7 +23,20 @@ public record TopicAnswer(OptionReader reader, String text) {
 
     /** Returns the answer that the whole text gives in so many words; empty if it would be a guess. */
     public Optional<OptionReader.Match> plain() {
-        return confirmed().or(() -> reader.match(text).filter(this::isPlain));
+        return afterYes().or(this::confirmed).or(() -> reader.match(text).filter(this::isPlain));
+    }
+
+    /** In 对，我去 the second half is an offered answer, word for word. */
+    private Optional<OptionReader.Match> afterYes() {
+        List<String> clauses = Clauses.itemized(text);
+        boolean follows = clauses.size() == 2 && YesNo.isYes(clauses.get(0)) && !QuestionForms.isQuestion(text);
+        return options().stream()
+                .filter(option -> follows
+                        && !reader.question().isPoll()
+                        && !reader.question().isAboutMediation())
+                .filter(option -> reader.isExactly(option.value(), clauses.get(1)))
+                .findFirst()
+                .map(option -> new OptionReader.Match(option.value(), ""));
     }
 
     /** 对，木头的 confirms the suggestion, and 对，不过太贵 does not. */

@@ -124,6 +124,32 @@ class OwnWordsIT extends TownStories {
     }
 
     @Test
+    void anAnswerAboutSharingIsNeitherLostNorGuessed() throws Exception {
+        String topic = sends(TOPICS, "/closed", "title=漏水赔偿", "parties=李女士\n周先生");
+        TestResident li = TestResident.of(program);
+        li.says(page(topic).selectFirst("#parties code").text());
+        li.says("我最少要1500");
+        assertThat(li.says("这句就算了，别给看，省得又吵")).contains("还没有给对方看");
+        assertThat(li.says("好的")).doesNotContain("1500");
+        li.says("我要他赔2000");
+
+        assertThat(li.says("行，给他们看吧")).contains("还没有给对方看", "赔2000");
+        assertThat(li.says("1")).contains("各方的方案", "2000").doesNotContain("1500");
+    }
+
+    @Test
+    void aReporterSpeaksOfTheMeetingAndNotOfTheTicket() throws Exception {
+        TestResident li = livingAt("5号楼1单元101");
+        assertThat(li.says("5号楼前面的长椅坏了")).contains("编号");
+        meeting("description=");
+        hears(li, "请您来商量");
+        li.says("晚上的会我参加");
+
+        assertThat(li.says("对，我去")).contains("算上您了");
+        assertThat(li.says("哎呀家里来客人了，晚上我就不过去了")).contains("不来开会").doesNotContain("编号");
+    }
+
+    @Test
     void aLateConsentIsAskedForAgain() throws Exception {
         String topic = sends(TOPICS, "/closed", "title=漏水赔偿", "parties=李女士\n周先生");
         TestResident li = TestResident.of(program);

@@ -162,11 +162,7 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
         }
         if (turn.isSmallTalk(command)) {
             // 行吧，就这么着 ends a chat, but it may also be the answer.
-            return !said.isShort()
-                    || (awaitsAnswer()
-                            && (asked.isAboutMediation()
-                                    || turn.starts(
-                                            command, script -> script.name().equals("thanks"))));
+            return !said.isShort() || mayBeAnswer(command);
         }
         if (command instanceof FollowUpCommand about && turn.namesThingOf(said, about.ticket())) {
             return false;
@@ -175,8 +171,11 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
                 && (command.is(FITTING_ANY_SUBJECT) || command instanceof DialogCommand.Start || !isSure());
     }
 
-    private boolean awaitsAnswer() {
-        return !asked.followUp() && !asked.continuous() && asked.type() != ChatQuestion.Type.NONE;
+    private boolean mayBeAnswer(Command smallTalk) {
+        boolean awaited = !asked.followUp() && !asked.continuous() && asked.type() != ChatQuestion.Type.NONE;
+        return awaited
+                && (asked.isAboutMediation()
+                        || turn.starts(smallTalk, script -> script.name().equals("thanks")));
     }
 
     /** One convenor may not look for hours, so such words go to all staff, with the numbers to call. */
@@ -201,9 +200,8 @@ record TopicSubject(Turn turn, Clause said, ChatQuestion asked) {
         boolean named = answer.namesOption()
                 || answer.without(said.hasAddress() ? NewMatter.placeIn(said.words()) : "")
                         .namesMatter();
-        return named || (answer.isOnTopic() && said.parts().size() > 1 && !otherThing && !said.hasAddress())
-                ? isReportOnTopic(otherThing)
-                : isReportOffTopic(otherThing);
+        boolean argued = answer.isOnTopic() && said.parts().size() > 1 && !otherThing && !said.hasAddress();
+        return (named || argued) ? isReportOnTopic(otherThing) : isReportOffTopic(otherThing);
     }
 
     private boolean isReportOnTopic(boolean otherThing) {

@@ -105,7 +105,8 @@ class MeetingCommands implements ChatFeature {
                 .next()
                 .flatMap(topic -> participants
                         .add(topic.id(), ATTENDEE, context.sender(), context.homeName())
-                        .then(counting("meeting-signed-in", topic)));
+                        .then(counting("meeting-signed-in", topic))
+                        .map(reply -> reply.asking(TopicNotifications.newsOf(topic))));
     }
 
     private Mono<Notice> counting(String notice, Topic topic) {

@@ -1,6 +1,7 @@
 package org.bandeng.topic.chat;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +35,9 @@ class MeetingReplyCommands implements ChatFeature {
 
     /** Takes one of the two answers that the bot has offered. */
     static final String ATTENDANCE = "topic-attendance";
+
+    /** People arrive up to this long before a meeting. */
+    private static final Duration GATHERING = Duration.ofMinutes(30);
 
     private final TopicRepository topics;
     private final ParticipantRepository participants;
@@ -102,8 +106,10 @@ class MeetingReplyCommands implements ChatFeature {
      * @param opinion whether the words are about the matter itself
      */
     Mono<Notice> ask(Topic topic, String words, boolean opinion, MessageContext context) {
-        if (topic.chairId() != null) {
-            // The meeting has begun, so the words may be an arrival.
+        boolean gathering = topic.meets(clock.instant())
+                && !topic.awaitsMeeting(clock.instant().plus(GATHERING));
+        if (topic.chairId() != null || (gathering && !mayAnswer(topic, words, context))) {
+            // The words may be an arrival.
             return participants
                     .of(topic.id(), Participant.Role.ATTENDEE)
                     .all(each -> !context.sender().equals(each.residentId()))
@@ -111,15 +117,19 @@ class MeetingReplyCommands implements ChatFeature {
                     .map(any ->
                             notices.notice("meeting-noted-running", topic).asking(TopicNotifications.newsOf(topic)));
         }
-        return isExpected(topic, context)
-                .filter(any -> takesReplies(topic))
-                .filterWhen(expected -> mayAnswer(topic, words, context)
-                        ? Mono.just(true)
-                        : questions
-                                .justAsked(context)
-                                .all(asked -> !asked.command().equals(ATTENDANCE))
-                                .map(first -> first && !expected && !opinion))
-                .map(any -> question("meeting-noted-ask", topic));
+        return isExpected(topic, context).filter(any -> takesReplies(topic)).flatMap(expected -> mayBeReply(
+                        topic, words, opinion, context)
+                .filter(Boolean::booleanValue)
+                .map(any -> question(expected ? "meeting-noted-expected" : "meeting-noted-ask", topic)));
+    }
+
+    private Mono<Boolean> mayBeReply(Topic topic, String words, boolean opinion, MessageContext context) {
+        return mayAnswer(topic, words, context)
+                ? Mono.just(true)
+                : questions
+                        .justAsked(context)
+                        .all(asked -> !asked.command().equals(ATTENDANCE))
+                        .map(first -> first && !opinion);
     }
 
     /** Returns whether the words hold one of the phrases that answer an invitation. */

@@ -156,11 +156,7 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
 
     /** 给他看，不过要把药名去掉 is no consent to showing these words. */
     private Mono<Notice> askAgain(TopicEntry entry, Participant author, Topic topic, String words) {
-        return note(author, "negotiation-entry-share-unclear", words)
-                .thenReturn(notices.notice("negotiation-share-unclear", topic)
-                        .with("text", entry.content())
-                        .asking(ChatQuestion.choice(NegotiationService.SHARE_REQUEST, entry.id())
-                                .asFollowUp()));
+        return note(author, "negotiation-entry-share-unclear", words).thenReturn(statements.askAgain(topic, entry));
     }
 
     /** A party who tapped the wrong choice can take an offer back, but the other side may have read it. */

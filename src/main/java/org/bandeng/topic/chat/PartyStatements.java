@@ -2,9 +2,13 @@ package org.bandeng.topic.chat;
 
 import java.time.Clock;
 import java.util.LinkedHashMap;
+import java.util.Objects;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.FeatureQuestions;
 import org.bandeng.conversation.command.RemarkService;
+import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.notification.ChatQuestion;
@@ -31,12 +35,15 @@ class PartyStatements {
     /** Turns a statement into an ordinary message. */
     static final String NOT_MEANT = "negotiation-not-meant";
 
+    private static final String SHARE_UNCLEAR = "negotiation-share-unclear";
+
     private final NegotiationService service;
     private final TopicRepository topics;
     private final ParticipantRepository participants;
     private final TopicNotifications notices;
     private final NotificationService notifications;
     private final RemarkService remarks;
+    private final FeatureQuestions questions;
     private final Clock clock;
 
     /**
@@ -59,7 +66,8 @@ class PartyStatements {
                                 words.isEmpty() ? context.media() : null))
                         .flatMap(entry -> words.isEmpty()
                                 ? Mono.just(notices.notice("negotiation-photo", topic))
-                                : afterLateConsent(topic, words, context)
+                                : afterShareQuestion(topic, words, context)
+                                        .switchIfEmpty(afterLateConsent(topic, words, context))
                                         .switchIfEmpty(Mono.defer(() -> reply(topic, author, entry, words, context)))))
                 .map(reply -> withNumbers(reply, context.read(words, "")));
     }
@@ -115,20 +123,57 @@ class PartyStatements {
 
     /** Another message may have come between the question and its answer, so the bot shows the words and asks again. */
     private Mono<Notice> afterLateConsent(Topic topic, String words, MessageContext context) {
-        Notice again = notices.notice("negotiation-share-unclear", topic);
-        return Mono.justOrEmpty(notifications
-                        .render(again.asking(ChatQuestion.choice(SHARE, 0)))
-                        .notice()
-                        .question())
+        return Mono.just(shareQuestion(topic, 0))
                 .filter(asked -> words.startsWith(asked.options().get(0).caption()))
                 .flatMapMany(any -> topics.entries(topic.id(), TopicEntry.Kind.STATEMENT))
                 .filter(entry ->
                         context.sender().equals(entry.residentId()) && (entry.awaitsConsent() || entry.isWithheld()))
                 .takeLast(1)
                 .next()
-                .map(entry -> again.with("text", entry.content())
-                        .asking(ChatQuestion.choice(NegotiationService.SHARE_REQUEST, entry.id())
-                                .asFollowUp()));
+                .map(entry -> askAgain(topic, entry));
+    }
+
+    /** 行，给他们看吧 is no listed answer, but its writer believes that it counts. Words with an amount are a new offer. */
+    private Mono<Notice> afterShareQuestion(Topic topic, String words, MessageContext context) {
+        // After any other statement, 给对方看 may mean that statement.
+        boolean answers = words.contains("看")
+                || Clauses.itemized(words).stream().anyMatch(clause -> YesNo.isYes(clause) || YesNo.isNo(clause));
+        return questions
+                .justAsked(context)
+                .filter(any -> answers)
+                .filter(asked ->
+                        asked.command().equals(SHARE) || asked.command().equals(NegotiationService.SHARE_REQUEST))
+                .filter(asked -> asked.unclear() == null
+                        && !TopicEntry.namesAmount(words)
+                        && topic.decision().isEmpty())
+                .next()
+                .flatMap(asked -> topics.entry(asked.subject()))
+                .filter(entry -> entry.topicId() == topic.id())
+                .map(entry -> askAgain(topic, entry)
+                        .asking(shareQuestion(topic, entry.id()).askedAgainAfter(words)));
+    }
+
+    /** Shows a statement to its author, and asks once more whether the other side may see it. */
+    Notice askAgain(Topic topic, TopicEntry entry) {
+        return notices.notice(SHARE_UNCLEAR, topic)
+                .with("text", entry.content())
+                .asking(shareQuestion(topic, entry.id()));
+    }
+
+    /** The reply says that nothing was shown, so a 好的 after it is no consent. */
+    private ChatQuestion shareQuestion(Topic topic, long entry) {
+        Notice notice = notices.notice(SHARE_UNCLEAR, topic)
+                .asking(ChatQuestion.choice(NegotiationService.SHARE_REQUEST, entry)
+                        .asFollowUp());
+        ChatQuestion asked =
+                Objects.requireNonNull(notifications.render(notice).notice().question());
+        return asked.withOptions(asked.options().stream()
+                .map(option -> new ChatQuestion.Option(
+                        option.value(),
+                        option.wordings().stream()
+                                .filter(each -> each.equals(option.caption()) || !YesNo.isYes(each))
+                                .toList()))
+                .toList());
     }
 
     private Mono<Notice> besideTerms(Topic topic, Participant party, String words, MessageContext context) {

@@ -70,6 +70,10 @@ class TopicRemarks {
                 && (said.topic.chairId() != null || meetings.mayAnswer(said.topic, said.words, said.context))) {
             return withoutPoll(said);
         }
+        return opinionInPoll(said, poll, voted, answer);
+    }
+
+    private Mono<Notice> opinionInPoll(Said said, Poll poll, boolean voted, TopicAnswer answer) {
         Optional<ChatQuestion.Option> likely =
                 answer.likely().filter(any -> !poll.multiple() && !YesNo.isNo(said.words));
         // Such words show how their writer votes, so the inbox must not have them under a name.
@@ -98,6 +102,10 @@ class TopicRemarks {
 
     private Notice suggestion(Said said, Poll poll, ChatQuestion.Option option, long entry) {
         boolean reason = VoteReasons.standsAlone(said.words)
+                && new TopicAnswer(TopicNotifications.questionOf(poll), said.words)
+                        .plain()
+                        .filter(vote -> vote.comment().isEmpty())
+                        .isEmpty()
                 && VoteReasons.isPublic(said.words)
                 && !YesNo.isNo(Clauses.itemized(said.words).get(0));
         return notices.notice(reason ? "poll-confirm-reason" : "poll-confirm", said.topic)

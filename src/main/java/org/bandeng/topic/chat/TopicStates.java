@@ -70,7 +70,7 @@ class TopicStates {
                                 "summary",
                                 topic.decision()
                                         .lines()
-                                        .map(line -> withProgress(line, items))
+                                        .map(line -> withProgress(line, items).replaceFirst("。$", ""))
                                         .collect(Collectors.joining("；")))));
     }
 

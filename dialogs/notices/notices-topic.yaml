@@ -95,7 +95,8 @@ topic-asked: |-
 topic-noted: 您的话转给“{title}”的召集人了。
 topic-noted-publish: 您的意见转给召集人了。想让邻居们也看到，回复“公开”，不写名字。
 topic-noted-rating: 您的话转给召集人了。愿意给“{title}”打个分的话，回复 1 到 5，5 是非常满意。
-topic-publish-words: 公开/公开吧/可以公开/那就公开吧
+topic-rating-again: 怕记错，跟您确认一下：“{title}”您打几分？请只回一个数字，1 到 5，5 是非常满意。
+topic-publish-words: 公开/公开吧/可以公开/可以公开吧/那就公开吧
 topic-published: 放进“{title}”的讨论里了，不写名字。
 topic-not-published: 这句话没能公开，不过召集人看得到。
 

@@ -44,7 +44,7 @@ public record OptionReader(ChatQuestion question, Recency recency) {
     private static final Pattern BEFORE_REASON = Pattern.compile("(?<=同意|赞成|支持|反对)(?=因为|但是|不过)");
 
     private static final Pattern NUMBER = Pattern.compile("(?:方案|选项|第){0,2}([1-9一二三四五六七八九])[个项号条种]?(?:方案|选项)?");
-    private static final Pattern PICKED = Pattern.compile("(?<![不别没])(?:选|投|改成)" + NUMBER);
+    private static final Pattern PICKED = Pattern.compile("(?<![不别没])(?:选|投|改成)(?!一[个票下])" + NUMBER);
     private static final Pattern ADDRESS_GOES_ON = Pattern.compile("[0-9号栋幢楼层室点]|单元");
     private static final Pattern STANCE = Pattern.compile("同意|赞成|赞同|支持|反对");
     private static final Pattern AGREES = Pattern.compile("没有?(?:啥|什么)?意见|不反对|没有?异议");

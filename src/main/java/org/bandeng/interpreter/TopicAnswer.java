@@ -95,7 +95,13 @@ public record TopicAnswer(OptionReader reader, String text) {
         return chosen().or(() -> Clauses.itemized(text).stream()
                 .flatMap(clause -> favouredIn(clause).stream())
                 .findFirst()
-                .filter(first -> !QuestionForms.isQuestion(text)));
+                .filter(first -> !QuestionForms.isQuestion(text) && !opensAgainst(first)));
+    }
+
+    /** After 别建车棚, the 车 in 我天天推车 is no sign of favour. */
+    private boolean opensAgainst(ChatQuestion.Option option) {
+        String first = Clauses.itemized(text).get(0);
+        return favouredIn(first).isEmpty() && pointedAt(first).equals(Optional.of(option));
     }
 
     /** Returns the option that the words seem to choose, and not only to praise. */

@@ -150,6 +150,21 @@ class OwnWordsIT extends TownStories {
     }
 
     @Test
+    void aRatingCanBeCorrected() throws Exception {
+        TestResident li = livingAt("5号楼1单元101");
+        String topic = meeting("description=");
+        hears(li, "请您来商量");
+        sends(topic, "/decision", "rule=椅子每周擦一次");
+        hears(li, "议定了");
+        sends(topic, "/result", "result=已经擦了");
+        hears(li, "有结果了");
+        li.says("4");
+
+        assertThat(li.says("刚才按错了，我想打5分")).contains("您打几分");
+        assertThat(li.says("5")).contains("5 分，记下了");
+    }
+
+    @Test
     void aLateConsentIsAskedForAgain() throws Exception {
         String topic = sends(TOPICS, "/closed", "title=漏水赔偿", "parties=李女士\n周先生");
         TestResident li = TestResident.of(program);

@@ -7,6 +7,7 @@ import org.bandeng.chinese.Clauses;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.FeatureQuestions;
 import org.bandeng.conversation.command.RemarkService;
+import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.TopicAnswer;
@@ -137,11 +138,14 @@ class TopicRemarks {
     }
 
     private Mono<Notice> askForRating(Said said) {
-        return states.status(said.topic, said.context.sender())
+        // Whoever has rated is only asked again if they seem to correct it.
+        boolean corrects = RatingParser.ownsMistake(said.words)
+                || RatingParser.find(said.words).isPresent();
+        return (corrects ? Mono.just(notices.status(said.topic)) : states.status(said.topic, said.context.sender()))
                 .mapNotNull(Notice::question)
                 .filter(question -> question.type() == ChatQuestion.Type.RATING)
-                .map(question ->
-                        notices.notice("topic-noted-rating", said.topic).asking(question));
+                .map(question -> notices.notice(corrects ? "topic-rating-again" : "topic-noted-rating", said.topic)
+                        .asking(question));
     }
 
     private Mono<Notice> withState(String name, Said said, long entry) {

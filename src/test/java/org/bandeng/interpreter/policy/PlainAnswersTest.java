@@ -63,6 +63,8 @@ class PlainAnswersTest {
             换成木椅 修铁椅 不换 | 不换，还能坐几年         | 不换
             同意 不同意         | 木头的好                | 同意
             种花草 建车棚       | 有个棚子就淋不着了       | ''
+            种花草 建车棚       | 千万别建车棚，我天天推车 | ''
+            种花草 建车棚       | 我也想投一票，不会弄     | ''
             种花草 建车棚       | 我喜欢花                | 种花草
             """)
     void theFavouredOptionIsSuggested(String captions, String text, String caption) {

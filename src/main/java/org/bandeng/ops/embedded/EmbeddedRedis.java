@@ -56,6 +56,7 @@ final class EmbeddedRedis implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private static final int POLL_MILLIS = 20;
+    private static final int BUSY_MILLIS = 250;
 
     private final Path pidFile;
     private final int port;
@@ -172,13 +173,12 @@ final class EmbeddedRedis implements AutoCloseable {
     /** Launches Redis and returns whether it accepts the password in time. Redis exits immediately if the port has been taken. */
     private static boolean tryStart(Path program, Path settings, Path logFile, int port, String password)
             throws IOException {
-        Process launcher = new ProcessBuilder(List.of(program.toString(), settings.toString()))
+        ProcessBuilder launcher = new ProcessBuilder(List.of(program.toString(), settings.toString()))
                 .redirectErrorStream(true)
-                .redirectOutput(Redirect.appendTo(logFile.toFile()))
-                .start();
+                .redirectOutput(Redirect.appendTo(logFile.toFile()));
         Instant end = Instant.now().plus(START_TIMEOUT);
         try {
-            if (launcher.waitFor() != 0) {
+            if (launch(launcher).waitFor() != 0) {
                 return false;
             }
             while (Instant.now().isBefore(end)) {
@@ -196,6 +196,22 @@ final class EmbeddedRedis implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new CannotStartException("The start was interrupted.", "Start again.", e);
         }
+    }
+
+    /**
+     * Linux runs no file that is open for writing. A process that another thread starts while the binary is being unpacked keeps it open
+     * for a moment.
+     */
+    private static Process launch(ProcessBuilder launcher) throws IOException, InterruptedException {
+        for (int i = 1; i < TRIES; i++) {
+            try {
+                return launcher.start();
+            } catch (IOException e) {
+                log.debug("Redis cannot be launched yet", e);
+                Thread.sleep(BUSY_MILLIS);
+            }
+        }
+        return launcher.start();
     }
 
     private static String sendAuth(int port, String password) {

@@ -163,13 +163,6 @@ public class TopicRepository implements PlaceListener {
         return entries(topic).filter(entry -> entry.kind() == kind);
     }
 
-    /** Returns the ids of the entries whose words the inbox shows too, so that staff may know their writers. */
-    public Flux<Long> answerableEntries(Topic topic) {
-        return sql.query(Long.class, """
-                select id from topic_entry e where topic_id = $1 and exists (
-                    select 1 from message m where m.subject = $2 and m.resident_id = e.resident_id and m.content = e.content)""", topic.id(), topic.subject());
-    }
-
     public Mono<TopicEntry> entry(long id) {
         return sql.queryFirst(TopicEntry.class, ENTRIES + "where id = $1", id);
     }

@@ -8,6 +8,7 @@
             "community :: settings",
             "conversation",
             "conversation :: command",
+            "conversation :: history",
             "data",
             "dialog",
             "interpreter",

@@ -10,6 +10,7 @@ import org.bandeng.account.web.PublicAddress;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.history.Remarks;
 import org.bandeng.data.ValidationException;
 import org.bandeng.notification.broadcast.Invitations;
 import org.bandeng.poll.Poll;
@@ -23,6 +24,7 @@ import org.bandeng.ticket.volunteer.VolunteerRepository;
 import org.bandeng.topic.ActionItem;
 import org.bandeng.topic.MeetingService;
 import org.bandeng.topic.Topic;
+import org.bandeng.topic.TopicEntry;
 import org.bandeng.topic.TopicNotifications;
 import org.bandeng.topic.TopicRatings;
 import org.bandeng.topic.TopicRepository;
@@ -49,6 +51,7 @@ class TopicController {
     private final TopicRatings ratings;
     private final TopicNotifications notices;
     private final TopicForms forms;
+    private final Remarks remarks;
     private final PollRepository polls;
     private final PollService pollService;
     private final PlannedTicketService plannedTickets;
@@ -68,7 +71,7 @@ class TopicController {
                 .addAttribute("reach", invitations.reachOfTopic(topic.id()))
                 .addAttribute("publicAddress", address.get().orElse(null))
                 .addAttribute("assignees", meetings.assignees())
-                .addAttribute("answerable", topics.answerableEntries(topic))
+                .addAttribute("answerable", answerable(topic))
                 .addAttribute("colleagues", meetings.colleagues())
                 .addAttribute("volunteers", volunteers.confirmed(form.scope()))
                 .addAttribute("me", staff.find(form.user().id()))
@@ -76,6 +79,20 @@ class TopicController {
                 .addAttribute("forums", notices.forums())
                 .addAttribute("directory", places.directory());
         return topic.closed() ? "topic/closed" : "topic/topic";
+    }
+
+    /** Returns the ids of the latest entries whose words the inbox shows too, so that staff may know their writers. */
+    private Flux<Long> answerable(Topic topic) {
+        Flux<Remarks.Remark> shown = remarks.about(topic.subject()).cache();
+        return topics.entries(topic.id(), TopicEntry.Kind.FEEDBACK)
+                .collectList()
+                .flatMapIterable(all -> all)
+                .filterWhen(entry -> shown.any(remark -> isSame(remark, entry)))
+                .map(TopicEntry::id);
+    }
+
+    private static boolean isSame(Remarks.Remark remark, TopicEntry entry) {
+        return remark.resident().equals(entry.residentId()) && remark.text().equals(entry.content());
     }
 
     private Flux<Ticket> reports(Topic topic, Form form) {

@@ -1,10 +1,5 @@
 package org.bandeng.inbox.ticket.web;
 
-import java.time.Duration;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
 import org.bandeng.data.ValidationException;
@@ -36,18 +31,6 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class UndoController {
 
-    /** How long an action can be undone. */
-    private static final Duration UNDO_WINDOW = Duration.ofMinutes(10);
-
-    private static final Set<TicketAction> UNDOABLE_ACTIONS = EnumSet.of(
-            TicketAction.TAG,
-            TicketAction.PRIORITIZE,
-            TicketAction.RECATEGORIZE,
-            TicketAction.RELOCATE,
-            TicketAction.DISPATCH,
-            TicketAction.RESOLVE,
-            TicketAction.WAIT);
-
     private final TicketRepository tickets;
     private final TicketRelations ties;
     private final PriorityService priorities;
@@ -56,27 +39,11 @@ class UndoController {
     private final TicketService service;
     private final TicketCorrections ticketCorrections;
 
-    /** Returns the action that the user can undo, or empty if there is none. */
-    Optional<TicketAction> undoableAction(StaffUser user, List<TicketEvent> history) {
-        return last(user, history).map(TicketEvent::action);
-    }
-
-    private Optional<TicketEvent> last(StaffUser user, List<TicketEvent> history) {
-        return Optional.of(history)
-                .filter(events -> events.size() > 1)
-                .map(events -> events.get(events.size() - 1))
-                .filter(event -> UNDOABLE_ACTIONS.contains(event.action())
-                        && event.cause() != ChangeReason.UNDONE
-                        && event.cause() != ChangeReason.NO_DANGER
-                        && user.id().equals(event.actor().staff())
-                        && event.at().plus(UNDO_WINDOW).isAfter(times.now()));
-    }
-
     @PostMapping("/inbox/tickets/{number}/undo")
     Mono<String> undo(@AuthenticationPrincipal StaffUser user, @PathVariable TicketNumber number) {
         return tickets.byNumber(number)
                 .flatMap(ticket -> tickets.history(ticket).collectList().flatMap(history -> Mono.justOrEmpty(
-                                last(user, history))
+                                UndoPolicy.undoableEvent(user, history, times.now()))
                         .flatMap(event -> revert(
                                 user, event, history.get(history.size() - 2).ticket()))))
                 .map(TicketController::redirectTo)

@@ -55,6 +55,9 @@ photo: [sanitation, illegal-building]
 # 等居民、等配件、等别的单位，最多等多久。
 longest-wait: 10d
 
+# 一个人手上满这么多单，新单先派给同工种在岗的同事；都满了，派给单最少的。急事不看这个数。
+job-limit: 10
+
 # 居民问“要钱吗”“家里要留人吗”时怎么答。从上往下，第一条写了的算数；不写 for 就是所有的事。没写的，转给办单的人答。
 # answers:
 #   - for: [lighting, elevator]

@@ -1,6 +1,8 @@
 package org.bandeng.community;
 
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,13 @@ public class Workload {
 
     public synchronized int of(StaffId staff) {
         return counts.getOrDefault(staff, 0) + opening.getOrDefault(staff, 0);
+    }
+
+    /** Moves those who have reached a limit to the end, the busiest last. The others keep their order. */
+    public synchronized List<StaffId> busyLast(List<StaffId> staff, int limit) {
+        return staff.stream()
+                .sorted(Comparator.comparingInt(each -> of(each) < limit ? 0 : of(each)))
+                .toList();
     }
 
     /** Records who has a ticket; null if it has ended or nobody has it. */

@@ -88,6 +88,7 @@ class RoutingForm extends SettingsForm {
                                 List.of(
                                         optional("remind", TEXT),
                                         optional("longest-wait", TEXT),
+                                        optional("job-limit", TEXT),
                                         optional("photo", CHOICES).with(categories()),
                                         optional("reasons", LINES)),
                                 List.of(top.map(SettingsForm::cells).orElse(Map.of())),

@@ -309,10 +309,16 @@ public record AssignmentPolicy(
     private Optional<StaffId> assigneeAt(Level level, RoutingCriteria criteria, Set<StaffId> asked) {
         Place place = rules().place(criteria);
         Reach reach = rules().reach(level, criteria);
+        // The nearest person drops everything for an emergency, however much it is.
+        boolean emergency = criteria.urgent() && !criteria.today();
         return rules().titles(level, criteria, reach).stream()
-                .flatMap(equals ->
-                        roles.onDutyFor(equals, reach, place, directory, deadlines.calendar(), local()).stream())
-                .map(StaffMember::id)
+                .map(equals -> roles.onDutyFor(equals, reach, place, directory, deadlines.calendar(), local()).stream()
+                        .map(StaffMember::id)
+                        .toList())
+                .flatMap(onDuty -> (emergency
+                                ? onDuty
+                                : roles.workload().busyLast(onDuty, routing().jobLimit()))
+                        .stream())
                 .filter(each -> !asked.contains(each))
                 .findFirst();
     }

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param longestWait the maximum length of a hold
  * @param answers what the office tells residents about its work; the first match wins
  * @param trades the titles and names that the office has chosen, by the id of a {@link RequestKind}
+ * @param jobLimit the number of open tickets at which a person is asked after their colleagues
  */
 public record Routing(
         Map<Level, LevelSettings> levels,
@@ -41,7 +42,8 @@ public record Routing(
         Set<String> photo,
         Duration longestWait,
         List<Answers> answers,
-        Map<String, List<String>> trades) {
+        Map<String, List<String>> trades,
+        int jobLimit) {
 
     /** The rules used without a file: every ticket goes to the place's office and escalates to the community. */
     public static final Routing DEFAULT = new Routing(
@@ -57,7 +59,8 @@ public record Routing(
             Set.of(),
             Duration.ofDays(10),
             List.of(),
-            Map.of());
+            Map.of(),
+            10);
 
     /** A driver who cannot leave or park is waiting beside the car. */
     private static final Duration CAR_IN_THE_WAY = Duration.ofHours(3);
@@ -189,7 +192,18 @@ public record Routing(
 
     Routing withTrades(Map<String, List<String>> rows) {
         return new Routing(
-                levels, urgent, today, remindPercent, routes, after, reasons, photo, longestWait, answers, rows);
+                levels,
+                urgent,
+                today,
+                remindPercent,
+                routes,
+                after,
+                reasons,
+                photo,
+                longestWait,
+                answers,
+                rows,
+                jobLimit);
     }
 
     /** A script that no rule names needs none once somebody is chosen for it. */

@@ -1,5 +1,6 @@
 package org.bandeng.ticket.routing;
 
+import java.text.Normalizer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -92,6 +93,7 @@ public final class RoutingFile {
                 "reasons",
                 "photo",
                 "longest-wait",
+                "job-limit",
                 "answers",
                 "trades"));
         top.map("levels").ifPresentOrElse(this::levels, () -> top.problem("\"levels\" is missing"));
@@ -107,7 +109,18 @@ public final class RoutingFile {
                 Set.copyOf(readCategories(top, "photo")),
                 optionalSpan(top, "longest-wait", "mhd").orElse(standard.longestWait()),
                 top.maps("answers").stream().map(this::answers).toList(),
-                top.map("trades").map(this::trades).orElse(Map.of()));
+                top.map("trades").map(this::trades).orElse(Map.of()),
+                jobLimit(top));
+    }
+
+    private static int jobLimit(YamlMap top) {
+        String text = top.optionalText("job-limit").orElse(String.valueOf(Routing.DEFAULT.jobLimit()));
+        String digits = Normalizer.normalize(text, Normalizer.Form.NFKC);
+        if (!digits.matches("[1-9][0-9]{0,2}")) {
+            top.problemAt("job-limit", "\"%s\" is no number of jobs; write one from 1 to 999".formatted(text));
+            return Routing.DEFAULT.jobLimit();
+        }
+        return Integer.parseInt(digits);
     }
 
     private Map<String, List<String>> trades(YamlMap map) {
@@ -198,7 +211,8 @@ public final class RoutingFile {
     private Routing.Route route(YamlMap map) {
         map.allowOnly(List.of("for", "places", "urgent", "hours", "level", "role", "accept", "resolve"));
         List<String> wanted = readCategories(map, "for");
-        @Nullable Boolean open = map.optionalText("hours")
+        @Nullable
+        Boolean open = map.optionalText("hours")
                 .map(hours -> {
                     if (!List.of("open", "closed").contains(hours)) {
                         map.problemAt("hours", "\"hours\" must be open or closed");

@@ -16,6 +16,7 @@ import java.util.Set;
 import org.bandeng.community.AreaRole;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.RoleAssignments;
+import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.support.SampleTown;
 import org.bandeng.ticket.Assignment;
@@ -68,7 +69,8 @@ class AssignmentPolicyTest {
             Set.of(),
             Duration.ofDays(10),
             List.of(),
-            Map.of());
+            Map.of(),
+            Routing.DEFAULT.jobLimit());
 
     private final AssignmentPolicy policy = new AssignmentPolicy(
             new Deadlines(ROUTING, BusinessCalendar.alwaysOpen(), ZONE),
@@ -81,6 +83,27 @@ class AssignmentPolicyTest {
                     role(ZHOU, "电梯维保", "幸福里"))),
             "居委会",
             at("11-23 10:00"));
+
+    @ParameterizedTest
+    @CsvSource({
+        "9, 0, false, 1",
+        "10, 0, false, 2",
+        "31, 9, false, 2",
+        "31, 12, false, 2",
+        "12, 31, false, 1",
+        "31, 0, true, 1"
+    })
+    void pastTheLimitTheNextColleagueIsAsked(int first, int second, boolean urgent, long asked) {
+        for (int job = 0; job < first + second; job++) {
+            policy.roles().workload().put(job, job < first ? WANG.id() : LI.id());
+        }
+
+        assertThat(policy.byRule(new RoutingCriteria("noise", placeId("2单元"), urgent))
+                        .orElseThrow()
+                        .assignment()
+                        .assignee())
+                .isEqualTo(new StaffId(asked));
+    }
 
     @Test
     void anUnroutedEmergencyGetsTheUrgentLimit() {
@@ -197,7 +220,8 @@ class AssignmentPolicyTest {
                 Set.of(),
                 Duration.ofDays(10),
                 List.of(),
-                Map.of());
+                Map.of(),
+                Routing.DEFAULT.jobLimit());
         AssignmentPolicy staffed = new AssignmentPolicy(
                 new Deadlines(routing, BusinessCalendar.alwaysOpen(), ZONE),
                 DIRECTORY,

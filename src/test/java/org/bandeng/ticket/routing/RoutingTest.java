@@ -38,7 +38,8 @@ class RoutingTest {
             Set.of(),
             Duration.ofDays(10),
             List.of(),
-            Map.of());
+            Map.of(),
+            Routing.DEFAULT.jobLimit());
 
     @ParameterizedTest
     @CsvSource(textBlock = """

@@ -27,3 +27,20 @@ work-back: "{name}销假了，照常派单。"
 # 别人替他登记的，告诉本人。
 work-away-entered: 同事给您登记了请假，{due}回来上班，这之前不给您派单。不对的话，请在公众号里回复“销假”。
 work-back-entered: 同事给您销了假，从现在起照常给您派单。
+
+# 请假、离职或者换了范围，几张单一起转走：每人只收一条。
+work-offered-several: |-
+  同事的 {count} 单转给您了。回复“接单”加编号就能接，回复“我的任务”看手上的单。
+  {list}
+work-passed-on-several: |-
+  这 {count} 单转走了，您不用办了：
+  {list}
+work-unassigned-several: |-
+  同事转出来的 {count} 单还没有人接，请到收件箱安排：
+  {list}
+summary-offered: 编号 {ticket.number}（{ticket.title}）{ticket.place}，最晚{due}接单
+summary-passed-on: 编号 {ticket.number}（{ticket.title}）已转给{ticket.office}
+summary-rest: 另外还有 {count} 单。
+label-work-offered-several: 派给您{count}单：
+label-work-passed-on-several: 转走了{count}单：
+label-work-unassigned-several: "{count}单没人接："

@@ -1,5 +1,6 @@
 package org.bandeng.ticket;
 
+import java.util.List;
 import reactor.core.publisher.Mono;
 
 /** Receives every ticket change. */
@@ -12,4 +13,9 @@ public interface TicketListener {
      * @param ticket the ticket after the event
      */
     Mono<Void> onEvent(Ticket ticket, TicketEvent event);
+
+    /** Called after the events, in their transaction, when a colleague's tickets have been passed on together. */
+    default Mono<Void> onReassigned(List<Ticket> tickets) {
+        return Mono.empty();
+    }
 }

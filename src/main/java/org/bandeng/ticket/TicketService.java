@@ -221,7 +221,7 @@ public class TicketService {
                 .filter(lost)
                 .collectList()
                 .flatMapMany(Flux::fromIterable)
-                .concatMap(held -> transaction.transactional(lockAndLoad(held.number())
+                .concatMap(held -> lockAndLoad(held.number())
                         .filter(ticket -> former.equals(ticket.assignee()))
                         .flatMap(ticket -> ticket.status() == TicketStatus.WAITING
                                 ? execute(
@@ -233,7 +233,11 @@ public class TicketService {
                         .flatMap(ticket -> execute(
                                 ticket,
                                 TicketCommand.of(TicketAction.DECLINE, Actor.SYSTEM, "")
-                                        .because(reason)))));
+                                        .because(reason))))
+                .collectList()
+                .delayUntil(passed -> Flux.fromIterable(listeners).concatMap(listener -> listener.onReassigned(passed)))
+                .as(transaction::transactional)
+                .flatMapIterable(passed -> passed);
     }
 
     /** Returns the next higher office and the possible assignees under the current rules. */

@@ -84,7 +84,7 @@ record TemplateValues(List<TemplateField> fields, UnaryOperator<String> facts, b
     private String labelOf(TemplateField field) {
         return texts().min(Comparator.comparing(TemplateValues::hasPlace))
                 .filter(field::equals)
-                .map(first -> facts.apply(NoticeTemplates.LABEL))
+                .map(first -> facts.apply(NoticeTemplates.LABEL_PREFIX) + facts.apply(NoticeTemplates.LABEL))
                 .orElse("");
     }
 

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Tags;
@@ -52,6 +53,40 @@ class LeaveIT extends StaffedOffice {
         push(dispatcher, "郑师傅销假了");
         assertThat(ticket(lamp("松风苑4号楼1单元")).assignee()).isEqualTo(zheng.id());
         assertThat(zheng.chat().says("销假")).contains("没有请假");
+    }
+
+    @Test
+    void eachColleagueGetsOneSummary() throws Exception {
+        generate("枫林苑", "buildings=13", "units=1");
+        Worker lu = worker("陆师傅", "电工", "枫林苑", 1);
+        List<TicketNumber> jobs = IntStream.rangeClosed(1, 12)
+                .mapToObj(building -> lamp("枫林苑" + building + "号楼1单元"))
+                .toList();
+        Worker tang = worker("唐师傅", "电工", "枫林苑", 2);
+        TestResident dispatcher = dispatcher("宋佳");
+
+        lu.chat().says("我请假三天");
+
+        assertThat(push(tang.chat(), "12 单转给您")).contains("编号 " + jobs.get(0), "枫林苑1号楼", "还有 2 单", "/r/w/");
+        assertThat(noticesTo(tang.chat(), "work-%")).containsExactly("work-offered-several");
+        assertThat(noticesTo(lu.chat(), "work-passed%")).containsExactly("work-passed-on-several");
+        tang.chat().says("接单 " + jobs.get(0));
+        push(tang.chat(), "楼道灯坏了");
+
+        tang.chat().says("我请假三天");
+
+        push(dispatcher, "11 单还没有人接");
+        assertThat(noticesTo(dispatcher, "work-unassigned%")).containsExactly("work-unassigned-several");
+    }
+
+    private List<Object> noticesTo(TestResident reader, String like) {
+        return program
+                .rows(
+                        "select notice from message m join resident r on r.id = m.resident_id where open_id = '%s' and notice like '%s'"
+                                .formatted(reader.openId(), like))
+                .stream()
+                .map(row -> row.get("notice"))
+                .toList();
     }
 
     @Test

@@ -6,7 +6,9 @@ import static org.bandeng.ticket.notification.AssigneePushes.UNASSIGNED;
 
 import java.time.Clock;
 import java.time.LocalDate;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.LeaveRepository;
@@ -27,6 +29,7 @@ import org.bandeng.ticket.ChangeRule;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -55,11 +58,16 @@ class AssigneeNotifications {
     private final Attachments attachments;
     private final TicketViewers viewers;
     private final AssigneePushes pushes;
+    private final SummaryPushes summaries;
+    private final TicketRepository tickets;
     private final LeaveRepository leaves;
     private final Clock clock;
 
     Mono<Void> send(TicketChange change) {
         TicketEvent event = change.event();
+        if (TicketChange.isSummarized(event)) {
+            return dropOutdated(change);
+        }
         return dropOutdated(change)
                 .then(notifyAssignee(change))
                 .then(notifyStaff(change.before().assignee(), change.toFormerAssignee(), event))
@@ -68,6 +76,49 @@ class AssigneeNotifications {
                 .then(
                         new VisitChange(change).isOneSidedMove()
                                 ? notifyDispatchers("work-postponed", event)
+                                : Mono.empty());
+    }
+
+    /** Tells of tickets that were passed on together. Each colleague gets one message, in place of one for each ticket. */
+    Mono<Void> sendTogether(List<TicketChange> changes) {
+        return Flux.fromIterable(changes)
+                .concatMap(change -> addressees(change).map(to -> Map.entry(to, change.event())))
+                .collectMultimap(Map.Entry::getKey, Map.Entry::getValue, LinkedHashMap::new)
+                .flatMapIterable(Map::entrySet)
+                .concatMap(each -> sendTo(each.getKey(), List.copyOf(each.getValue())))
+                .then();
+    }
+
+    private record Addressee(StaffId id, String notice) {}
+
+    private Flux<Addressee> addressees(TicketChange change) {
+        return Flux.concat(
+                Mono.justOrEmpty(change.after().assignee()).map(id -> new Addressee(id, OFFERED)),
+                Mono.justOrEmpty(change.before().assignee())
+                        .filter(id -> change.changesAssignee())
+                        .map(id -> new Addressee(id, AssigneePushes.PASSED_ON)),
+                change.toDispatchers().equals(UNASSIGNED)
+                        ? askedToAssign(change).map(member -> new Addressee(member.id(), UNASSIGNED))
+                        : Flux.empty());
+    }
+
+    /** A matter for today must not get lost in a list, so whoever has to act on it gets its own push. */
+    private Mono<Void> sendTo(Addressee to, List<TicketEvent> events) {
+        List<Ticket> listed = events.stream()
+                .map(TicketEvent::ticket)
+                .filter(ticket -> !ticket.isForToday() || to.notice.equals(AssigneePushes.PASSED_ON))
+                .toList();
+        boolean several = listed.size() > 1;
+        return Flux.fromIterable(events)
+                .filter(event -> !several || !listed.contains(event.ticket()))
+                .concatMap(event -> notifyStaff(to.id, to.notice, event)
+                        .then(
+                                to.notice.equals(OFFERED) && !several
+                                        ? sendLatestPhoto(event.ticket(), event)
+                                        : Mono.empty()))
+                .then(
+                        several
+                                ? staff.find(to.id).flatMap(member -> summaries.send(member, to.notice, listed))
                                 : Mono.empty());
     }
 
@@ -125,7 +176,7 @@ class AssigneeNotifications {
 
     /**
      * Gives the number to somebody who accepted a ticket without the text of an offer, which a template lacks. An emergency may
-     * have been taken from outside its scope, where the alert had no details either.
+     * have been taken from outside its scope, where the alert had no details either. Nor has a summary.
      */
     private Mono<Void> sendMissingDetails(Ticket ticket, TicketEvent event) {
         return Mono.justOrEmpty(ticket.assignee())
@@ -135,7 +186,9 @@ class AssigneeNotifications {
                                 noticeHistory.hasTextOf(resident, ticket.id().value(), OFFERED))
                         .map(offered -> !offered))
                 .filterWhen(member -> contacts.contact(ticket.resident())
-                        .map(contact -> ticket.urgent() || !contact.phone().isEmpty()))
+                        .flatMap(contact -> ticket.urgent() || !contact.phone().isEmpty()
+                                ? Mono.just(true)
+                                : tickets.history(ticket).any(TicketChange::isSummarized)))
                 .flatMap(member -> pushes.send(member, DETAILS, ticket, event));
     }
 
@@ -145,11 +198,8 @@ class AssigneeNotifications {
         String notice = change.toDispatchers();
         return switch (notice) {
             case UNASSIGNED ->
-                officeStaff(event)
-                        .collectList()
-                        .flatMapIterable(
-                                office -> AlertAudience.of(ticket, change.rule() == ChangeRule.OVERDUE, office))
-                        .concatMap(each -> pushes.send(each.member(), notice, ticket, event))
+                askedToAssign(change)
+                        .concatMap(member -> pushes.send(member, notice, ticket, event))
                         .then();
             case AssigneePushes.ADDED ->
                 officeStaff(event)
@@ -159,6 +209,14 @@ class AssigneeNotifications {
             case AssigneePushes.ALERTED -> notifyDispatchers(notice, event);
             default -> Mono.empty();
         };
+    }
+
+    private Flux<StaffMember> askedToAssign(TicketChange change) {
+        return officeStaff(change.event())
+                .collectList()
+                .flatMapIterable(
+                        office -> AlertAudience.of(change.after(), change.rule() == ChangeRule.OVERDUE, office))
+                .map(AlertAudience.Colleague::member);
     }
 
     private Mono<Void> notifyDispatchers(String notice, TicketEvent event) {

@@ -14,6 +14,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.nlu.privacy.PersonalData;
+import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
 import org.bandeng.notification.staff.MaskedNumbers;
@@ -51,6 +52,10 @@ class AssigneePushes {
     /** The pushes that cannot wait while an emergency or a matter for today is open. */
     private static final Set<String> ALARMS =
             Set.of(OFFERED, UNASSIGNED, ALERTED, DETAILS, TODAY, NO_DANGER, ADDED, "work-urged", "work-relocated");
+
+    /** The pushes whose template says that a matter is for today. */
+    private static final Set<String> CALLS_TO_WORK =
+            Set.of(OFFERED, UNASSIGNED, "work-reminder", "work-overdue", "work-urged", "work-resumed");
 
     private final Outbox outbox;
     private final PublishedDialogs dialogs;
@@ -144,6 +149,9 @@ class AssigneePushes {
         facts.put("summary", ticket.shortSummary());
         facts.put("time", formatter.timestamp(push.event.at()));
         facts.put("note", note(push));
+        if (ticket.isForToday() && CALLS_TO_WORK.contains(push.notice)) {
+            facts.put(NoticeTemplates.LABEL_PREFIX, dialogs.notices().render("work-today-label", facts));
+        }
         OutgoingMessage message = OutgoingMessage.ofEvent(
                 push.recipient,
                 push.notice,

@@ -52,6 +52,13 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
                         && event.actor().kind() == Actor.Kind.SYSTEM);
     }
 
+    /** Returns whether an event is one of many, about which staff get one summary. An emergency never is. */
+    static boolean isSummarized(TicketEvent event) {
+        ChangeReason cause = event.cause();
+        return !event.ticket().urgent()
+                && (cause == ChangeReason.AWAY || cause == ChangeReason.LEFT || cause == ChangeReason.RIGHTS_CHANGED);
+    }
+
     ChangeRule rule() {
         return ChangeRule.of(event.action(), event.cause());
     }

@@ -1,11 +1,13 @@
 package org.bandeng.ticket.notification;
 
+import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketListener;
 import org.bandeng.ticket.TicketRepository;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Sends the messages that {@link TicketChange} chooses for an event: first about the ticket, then about its visit. */
@@ -26,5 +28,18 @@ class TicketNotifier implements TicketListener {
                 .delayUntil(reporters::send)
                 .delayUntil(staff::send)
                 .flatMap(change -> visits.send(new VisitChange(change)));
+    }
+
+    @Override
+    public Mono<Void> onReassigned(List<Ticket> passed) {
+        return Flux.fromIterable(passed)
+                .concatMap(ticket -> tickets.history(ticket)
+                        .filter(event -> event.version() <= ticket.version())
+                        .takeLast(2)
+                        .collectList())
+                .map(events -> new TicketChange(events.get(0), events.get(1)))
+                .filter(change -> TicketChange.isSummarized(change.event()))
+                .collectList()
+                .flatMap(staff::sendTogether);
     }
 }

@@ -21,7 +21,7 @@ class StaffPushKindsTest {
         "work-appointment-reminder"
     };
 
-    /** A new kind of push needs a case in StaffPushesIT, NewsForStaffIT, BlockedCarIT, DangerQuestionIT or DeliveredKnowledgeIT. */
+    /** A new kind of push needs a case in StaffPushesIT, NewsForStaffIT, BlockedCarIT, LeaveIT, DangerQuestionIT or DeliveredKnowledgeIT. */
     @Test
     void noKindOfPushIsLeftOut() {
         assertThat(NotificationFiles.names())
@@ -57,6 +57,9 @@ class StaffPushKindsTest {
                         "work-because-carried-on",
                         "work-because-low-mark",
                         "work-because-not-fixed",
+                        "work-offered-several",
+                        "work-passed-on-several",
+                        "work-unassigned-several",
                         "work-away",
                         "work-away-jobs",
                         "work-away-entered",

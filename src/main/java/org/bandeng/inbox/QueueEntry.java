@@ -3,6 +3,8 @@ package org.bandeng.inbox;
 import java.time.Instant;
 import lombok.AccessLevel;
 import lombok.With;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffId;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param mark the rating from 1 to 5; null if not rated
  * @param complained whether a complaint waits for a reaction, whatever the reason of the row
  * @param untranscribed whether the conversation with staff has a voice message without a transcript
+ * @param firstPlace the place before any correction; it is not masked, so pages must not show it
  */
 public record QueueEntry(
         @Nullable TicketNumber number,
@@ -49,7 +52,9 @@ public record QueueEntry(
         boolean unread,
         boolean complained,
         boolean untranscribed,
-        @Nullable Appointment appointment) {
+        @Nullable Appointment appointment,
+        @Nullable PlaceId firstPlaceId,
+        String firstPlace) {
 
     /** Why an entry is in the queue, in order of priority. */
     enum Reason {
@@ -81,6 +86,14 @@ public record QueueEntry(
         return status != null && TicketAction.ACCEPT.isPossibleFrom(status);
     }
 
+    /** Returns a copy whose title has the present place instead of one that was corrected. */
+    QueueEntry withCorrectedPlace(PlaceDirectory directory) {
+        return firstPlace.isEmpty() || place.isEmpty() || place.startsWith(firstPlace)
+                ? this
+                : withTitle(
+                        FormerAddress.of(firstPlace, firstPlaceId, directory).replaceIn(title, place));
+    }
+
     /** Returns a copy with the texts and the visit of a ticket that has been masked. */
     QueueEntry showing(Ticket seen) {
         return new QueueEntry(
@@ -105,6 +118,8 @@ public record QueueEntry(
                 unread,
                 complained,
                 untranscribed,
-                seen.appointment());
+                seen.appointment(),
+                firstPlaceId,
+                firstPlace);
     }
 }

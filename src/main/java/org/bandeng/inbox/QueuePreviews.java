@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.household.HouseholdService;
 import org.bandeng.community.household.RegisteredNames;
@@ -27,16 +28,20 @@ public class QueuePreviews {
     private final HouseholdService households;
     private final RegisteredNames register;
     private final CallerVisibility callers;
+    private final PlaceRepository places;
 
     /** Masks the rows for a viewer, and empties a title that quotes a hidden message. */
     public Mono<List<QueueEntry>> asSeenBy(TicketVisibility visibility, List<QueueEntry> rows) {
-        return visibility.seesResidents()
+        Mono<List<QueueEntry>> visible = visibility.seesResidents()
                 ? Flux.fromIterable(rows)
                         .concatMap(row -> withoutHiddenQuote(visibility, row))
                         .collectList()
                         .flatMap(seen -> withoutHiddenNames(visibility, seen))
                         .flatMap(seen -> withRegisteredNames(visibility, seen))
                 : masked(visibility, rows);
+        return visible.zipWhen(any -> places.directory(), (seen, directory) -> seen.stream()
+                .map(row -> row.withCorrectedPlace(directory))
+                .toList());
     }
 
     private Mono<List<QueueEntry>> withoutHiddenNames(TicketVisibility visibility, List<QueueEntry> rows) {
@@ -101,7 +106,7 @@ public class QueuePreviews {
                 .collectMap(LatestMessage::row);
     }
 
-    /** Finds residents by name, by telephone number or by the recent messages that the reader may see. */
+    /** Finds residents by name, by flat, by telephone number or by the recent messages that the reader may see. */
     public Flux<QueueEntry> search(QueueRepository.Reader reader, String text, String phoneHash, int limit) {
         return queue.matchingMessages(reader, text)
                 .collectList()
@@ -115,6 +120,9 @@ public class QueuePreviews {
                 .take(limit)
                 .collectList()
                 .flatMapMany(messages -> register.find(text, reader.visibility().scope())
+                        .concatWith(places.directory()
+                                .flatMapMany(directory -> queue.livingAt(reader, text, directory))
+                                .map(found -> new ResidentId(found.id())))
                         .collectList()
                         .flatMapMany(named -> queue.search(reader, text, phoneHash, named, messages, limit)));
     }

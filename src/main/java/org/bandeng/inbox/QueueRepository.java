@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.FlatPattern;
 import org.bandeng.community.OpenId;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
@@ -62,7 +64,7 @@ public class QueueRepository {
                     coalesce(p.title, nullif(t.words, ''), t.summary, quoted.content, '') as title, quoted.id as quoted_id,
                 coalesce(t.title, '') as subject, r.name as reporter,
                 t.assignee_id, coalesce((select name from staff where id = t.assignee_id), '') as assignee, coalesce(t.place_text, '') as place, s.id as owner_id, coalesce(s.name, t.office, '') as owner,
-                    %s as mark,
+                    %s as mark, reported.place_id as first_place_id, coalesce(reported.place_text, '') as first_place,
                     coalesce(t.open and (seen.at is null
                         or exists (select 1 from ticket_event e where e.ticket_id = t.id and e.at > seen.at and e.staff_id is distinct from $3)
                         or exists (select 1 from message m where m.resident_id = r.id and m.direction = 'in' and m.created_at > seen.at)), p.reason = 'waiting') as unread,
@@ -72,6 +74,7 @@ public class QueueRepository {
                 from page p join resident r on r.id = p.resident_id left join ticket t on t.id = p.ticket_id
                     left join lateral (select id, content from message where p.title is null and t.id is null and resident_id = r.id and direction = 'in'
                     and kind in ('text', 'voice') and created_at >= p.began order by length(content) < 5, id limit 1) quoted on true
+                left join lateral (select place_id, place_text from ticket_event where ticket_id = t.id and place_text <> '' order by version limit 1) reported on true
                 left join staff s on s.id = p.owner_id left join ticket_seen seen on seen.ticket_id = t.id and seen.staff_id = $3
                 order by p.position""".formatted(Ratings.MARK);
 
@@ -260,6 +263,19 @@ public class QueueRepository {
                 select r.*, (select count(*) from tickets where resident_id = r.id and open) as open_tickets from (
                     select * from residents where not starts_with(open_id, $10) and (name ~* $6 or phone_hash = $7 or home_id = any($8::bigint[]) or home_room ~* $6)
                     order by last_message_at desc nulls last, id desc limit $9) r""", SearchText.regex(text), phoneHash, homes, limit, OpenId.OFFICE);
+    }
+
+    /** Finds the residents who live in the flat that a text names. */
+    public Flux<Contact> livingAt(Reader reader, String text, PlaceDirectory directory) {
+        return Mono.justOrEmpty(FlatPattern.of(text))
+                .flatMapMany(flat -> query(
+                        Contact.class,
+                        reader,
+                        """
+                select r.*, (select count(*) from tickets where resident_id = r.id and open) as open_tickets
+                from residents r where home_id = any($6::bigint[]) and home_room = $7 order by id""",
+                        List.copyOf(directory.idsOf(place -> flat.isIn(place.fullName() + flat.room()))),
+                        flat.room()));
     }
 
     public Mono<Counts> counts(Reader reader) {

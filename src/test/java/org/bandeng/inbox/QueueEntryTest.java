@@ -43,6 +43,8 @@ class QueueEntryTest {
                 false,
                 false,
                 false,
-                null);
+                null,
+                null,
+                "");
     }
 }

@@ -76,6 +76,7 @@ class ResidentController {
                                 contacts.hash(words),
                                 placesNamed(words, list.directory()),
                                 MAX_RESIDENTS)
+                        .switchIfEmpty(queue.livingAt(reader, words, list.directory()))
                         .filterWhen(found -> access.isCardVisible(reader.visibility(), new ResidentId(found.id())))
                         .map(list::row)
                         .collectList())

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.CharacterVariants;
+import org.bandeng.chinese.FlatPattern;
 import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.household.FlatAddress;
@@ -49,8 +50,10 @@ record ResidentList(Households households, PlaceDirectory directory) {
     List<Household> search(String words) {
         String phone = PhoneNumber.normalize(words);
         Set<SearchKey> plates = SearchKey.platesIn(words);
+        Optional<FlatPattern> flat = FlatPattern.of(words);
         Predicate<String> matches = Pattern.compile(CharacterVariants.regex(words), Pattern.CASE_INSENSITIVE)
-                .asPredicate();
+                .asPredicate()
+                .or(text -> flat.filter(wanted -> wanted.isIn(text)).isPresent());
         return words.isEmpty()
                 ? List.of()
                 : households.all().stream()

@@ -6,8 +6,11 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.chinese.CharacterVariants;
+import org.bandeng.chinese.FlatPattern;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
@@ -15,11 +18,24 @@ import org.bandeng.community.StaffId;
 import org.bandeng.data.SqlParameters;
 import org.bandeng.ticket.Ticket;
 
-/** What a search text finds: the tickets with all its words, and those of the people whom it names. Pure. */
+/** What a search text finds: the tickets with all its words in their text or result, and those of the people whom it names. Pure. */
 record TextSearch(List<Word> words, List<ResidentId> reporters, List<StaffId> assignees) {
 
     /** @param renamed the places that have the word only in a former name */
-    record Word(String text, Set<PlaceId> renamed) {}
+    record Word(String text, Set<PlaceId> renamed) {
+
+        String tsquery() {
+            return SearchTerms.tsquery(
+                    FlatPattern.of(text).map(FlatPattern::room).orElse(text));
+        }
+
+        String regex() {
+            return FlatPattern.of(text)
+                            .map(flat -> flat.regex() + "|(?<![0-9])")
+                            .orElse("")
+                    + CharacterVariants.regex(text);
+        }
+    }
 
     static List<Word> wordsOf(String text, PlaceDirectory directory) {
         return Stream.of(text.strip().split("\\s+"))
@@ -38,7 +54,14 @@ record TextSearch(List<Word> words, List<ResidentId> reporters, List<StaffId> as
 
     /** Returns a condition that indexes answer. It also admits tickets that have a word's character pairs in other words. */
     String candidates(SqlParameters values) {
-        return condition(false, values);
+        return IntStream.range(0, words.size())
+                .mapToObj(i -> " union all " + resultsWith(i))
+                .collect(Collectors.joining("", "id in (select id from ticket where " + condition(false, values), ")"));
+    }
+
+    private static String resultsWith(int word) {
+        return "select ticket_id from ticket_event where type = 'resolve' and search_terms(note) @@ (select :terms"
+                + word + "::tsquery)";
     }
 
     /** Returns the exact condition, whose regular expressions cost much more for each row. */
@@ -55,10 +78,11 @@ record TextSearch(List<Word> words, List<ResidentId> reporters, List<StaffId> as
         for (int i = 0; i < words.size(); i++) {
             Word word = words.get(i);
             String inText = "search @@ (select :terms" + i + "::tsquery)";
-            values.with("terms" + i, SearchTerms.tsquery(word.text));
+            values.with("terms" + i, word.tsquery());
             if (exact) {
-                inText += " and concat_ws(' ', number, place_text, summary, plate, bay, charger) ~* :word" + i;
-                values.with("word" + i, CharacterVariants.regex(word.text));
+                inText += " and concat_ws(' ', number, place_text, summary, plate, bay, charger) ~* :word" + i
+                        + " or id in (" + resultsWith(i) + " and note ~* :word" + i + ")";
+                values.with("word" + i, word.regex());
             }
             all.add("(" + inText
                     + or("place_id", "renamed" + i, word.renamed.stream().map(PlaceId::value), values) + ")");
@@ -89,6 +113,9 @@ record TextSearch(List<Word> words, List<ResidentId> reporters, List<StaffId> as
         PlaceId place = seen.place();
         return words.stream()
                 .allMatch(word -> shown.contains(word.text.toLowerCase(Locale.ROOT))
+                        || FlatPattern.of(word.text)
+                                .filter(flat -> flat.isIn(shown))
+                                .isPresent()
                         || (place != null && word.renamed.contains(place)));
     }
 }

@@ -1,7 +1,7 @@
 // Shortcuts, and the palette of Ctrl K.
 import { all, on, one, parse, request, suggest } from './dom.js';
 import { write } from './composer.js';
-import { neighbour, openDetail, showPane, unfold } from './workbench.js';
+import { detailReady, neighbour, openDetail, showPane, unfold } from './workbench.js';
 
 function move(step) {
   const link = neighbour(step);
@@ -41,20 +41,37 @@ on('input', '#palette-text', offer);
 on('click', '[data-dialog]', button => showDialog(button.dataset.dialog));
 on('click', '#palette', (dialog, event) => { if (event.target === dialog) { dialog.close(); } });
 
+const inDetail = action => () => detailReady().then(action);
+
+function pick() {
+  const row = document.activeElement.closest('.entry') ?? neighbour(0)?.parentElement;
+  if (row) { one('[form=bulk]', row)?.click(); }
+}
+
+function resolve() {
+  const bulk = one('#bulk:not([hidden])')?.elements;
+  if (!bulk) { unfold('more-resolve'); return; }
+  bulk.command.value = 'resolve';
+  bulk.command.dispatchEvent(new Event('change', { bubbles: true }));
+  bulk.words.focus();
+}
+
 const KEYS = {
   j: () => move(1),
   k: () => move(-1),
   '/': () => one('#search')?.focus(),
-  r: () => write('reply'),
-  n: () => write('note'),
-  a: () => unfold('accept-form'),
-  d: () => unfold('more-dispatch'),
-  e: () => unfold('more-resolve'),
+  r: inDetail(() => write('reply')),
+  n: inDetail(() => write('note')),
+  a: inDetail(() => unfold('accept-form')),
+  d: inDetail(() => unfold('more-dispatch')),
+  e: inDetail(resolve),
+  x: pick,
+  c: () => one('.queue-search [href="/inbox/report"]')?.click(),
   b: () => { if (one('#detail')) { showPane('queue'); neighbour(0)?.focus(); } },
   '?': () => showDialog('keys')
 };
 on('keydown', 'body', (body, event) => {
-  const field = event.target.closest('input, textarea, select, [contenteditable]');
+  const field = event.target.closest('input:not([form=bulk]), textarea, select, [contenteditable]');
   const modified = event.ctrlKey || event.metaKey;
   if (event.isComposing) { return; }
   if (modified && event.key === 'k') {
@@ -65,6 +82,10 @@ on('keydown', 'body', (body, event) => {
   } else if (!field && !modified && !event.altKey && !one('dialog[open]') && KEYS[event.key] && (localStorage.getItem('keys') !== 'off' || event.key === '?')) {
     event.preventDefault();
     KEYS[event.key]();
+  } else if (!field && !modified && !event.altKey && /^\d$/.test(event.key) && localStorage.getItem('keys') !== 'off') {
+    // A number or an address is typed straight into the search.
+    one('#search')?.select();
+    KEYS['/']();
   }
 });
 on('click', '[data-keys-off]', button => {

@@ -41,6 +41,7 @@ function markRows() {
   const command = bulk.elements.command.value;
   bulk.hidden = count === 0;
   one('[data-picked]').textContent = count;
+  bulk.elements.words.placeholder = bulk.elements.words.dataset[command] ?? bulk.elements.words.dataset.usual;
   for (const [name, needed] of Object.entries({ assignee: command === 'dispatch', priority: command === 'prioritize', words: command !== 'prioritize' && command !== 'merge' })) {
     Object.assign(bulk.elements[name], { hidden: !needed, required: needed });
   }
@@ -51,6 +52,14 @@ export function neighbour(step) {
   const links = all('.entry-title');
   const at = links.findIndex(link => link.pathname === location.pathname);
   return links[at < 0 ? 0 : at + step];
+}
+
+/** The next ticket that can be resolved, from the top again after the last row; else any other row. */
+function nextOpen() {
+  const links = all('.entry-title');
+  const at = links.findIndex(link => link.pathname === location.pathname);
+  const others = [...links.slice(at + 1), ...links.slice(0, Math.max(at, 0))];
+  return others.find(link => one('.entry-actions', link.parentElement)) ?? others[0];
 }
 
 // A busy district changes all the time, so the queue loads once a second at most. No row moves under a pointer that aims at it.
@@ -126,10 +135,24 @@ export function unfold(id) {
   showPane('panel');
   reveal(part);
   part.scrollIntoView({ block: 'nearest' });
-  if (hasMouse.matches) { one('textarea, button, select, input:not([type])', part)?.focus(); }
+  focusField(part, 'textarea, button, select, input:not([type])');
 }
 
-export async function openDetail(address) {
+/** A phone's keyboard would cover the form. */
+function focusField(part, css) {
+  if (hasMouse.matches) { all(css, part).find(field => field.offsetParent)?.focus(); }
+}
+
+let opening = Promise.resolve();
+
+/** Resolves when the pane shows what was asked for last. A key that comes sooner is not meant for the ticket that is leaving. */
+export const detailReady = () => sending.then(() => opening);
+
+export function openDetail(address) {
+  opening = loadDetail(address);
+}
+
+async function loadDetail(address) {
   await sending;
   const url = new URL(address, location);
   const own = ++detailRequest;
@@ -153,13 +176,14 @@ export async function openDetail(address) {
   }
   detail.inert = false;
   unfold(url.hash.slice(1));
+  focusField(detail, '#report-form textarea');
 }
 
 async function submit(form, button) {
   const fields = new FormData(form, button);
   const own = detailRequest;
   const inDetail = detail.contains(form);
-  const next = neighbour(1) ?? neighbour(-1);
+  const next = nextOpen()?.href;
   const texts = all('textarea', form).map(field => [field, field.value]);
   changedMeanwhile.clear();
   const response = await request(button?.getAttribute('formaction') ?? form.getAttribute('action'),
@@ -191,7 +215,7 @@ async function submit(form, button) {
   if (form.closest('#composer') && form.contains(focused)) { one('textarea', form)?.focus(); }
   if (form.dataset.done) {
     toast(form.dataset.done, ' ', one('#undo-form', page) ? undoButton(one('#undo-form', page)) : '');
-    if (!hasMouse.matches) { showPane('queue'); } else if (next) { openDetail(next.href); }
+    if (!hasMouse.matches) { showPane('queue'); } else if (next) { openDetail(next); }
   }
 }
 
@@ -252,6 +276,11 @@ if (detail) {
     if (field.checked) { picked.add(field.value); } else { picked.delete(field.value); }
     markRows();
   });
+  on('click', '[data-pick]', button => {
+    picked.clear();
+    if (button.dataset.pick === 'all') { all('[form=bulk]').forEach(box => picked.add(box.value)); }
+    markRows();
+  });
   on('pointermove', '.entry', () => { notBefore = Date.now() + 700; });
   on('rendered', 'body', markRows);
   on('changed', 'body', (body, { detail: { resident } }) => {
@@ -262,14 +291,16 @@ if (detail) {
   // Waiting times grow, and deadlines pass, without any event.
   setInterval(refreshQueue, 60_000);
 
-  if (!one('#rows')) { loadQueue(); } else if (hasMouse.matches && !location.search) { one('#search').focus(); }
+  if (!one('#rows')) { loadQueue(); } else if (hasMouse.matches && !location.search && localStorage.getItem('keys') === 'off') { one('#search').focus(); }
   addEventListener('pagehide', () => {
     keepUnsent();
     sessionStorage.setItem('unsent', JSON.stringify([...unsent]));
   });
   on('submit', '[action="/logout"]', () => { detail.replaceChildren(); unsent.clear(); });
+  on('click', '#panel details:not(.editable, [open]) > summary', summary => setTimeout(() => focusField(summary.parentElement, 'textarea, input:not([type])')));
   on('click', '.editable > summary, #save-view > summary', summary => setTimeout(() => fieldsOf(summary.parentElement)[0].focus()));
   restoreUnsent();
   markRows();
   unfold(location.hash.slice(1));
+  focusField(detail, '#report-form textarea');
 }

@@ -10,6 +10,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.publishing.DialogPublisher;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketCorrections;
 import org.bandeng.ticket.TicketNumber;
@@ -36,6 +37,22 @@ public class TicketActions {
 
     public Mono<Ticket> change(TicketNumber number, int version, TicketCommand command) {
         return refreshPagesAfter(ticketService.change(number, version, command));
+    }
+
+    /**
+     * Resolves a ticket, and accepts it first if nobody has.
+     *
+     * @param attachPhoto runs in between, because only a photo after the acceptance shows the work
+     */
+    public Mono<Ticket> resolve(Ticket ticket, int version, TicketCommand resolution, Mono<?> attachPhoto) {
+        TicketCommand accept =
+                TicketCommand.of(TicketAction.ACCEPT, resolution.actor(), "").inPrivate();
+        Mono<Integer> accepted = ticket.allows(TicketAction.ACCEPT)
+                ? ticketService.change(ticket.number(), version, accept).map(Ticket::version)
+                : Mono.just(version);
+        return accepted.delayUntil(any -> attachPhoto)
+                .flatMap(present -> ticketService.change(ticket.number(), present, resolution))
+                .as(transaction::transactional);
     }
 
     /** Changes a ticket's category and learns its text as an example of that category. */

@@ -335,7 +335,7 @@ public class TicketService {
     }
 
     /** Fails if a subtask is open or a required photo is missing. */
-    private Mono<Void> checkResolvable(Ticket ticket, TicketCommand ticketCommand) {
+    public Mono<Void> checkResolvable(Ticket ticket, TicketCommand ticketCommand) {
         boolean needsPhoto = ticketCommand.outcome() != Resolution.EXPLAINED
                 && rules.routing().photo().contains(ticket.category());
         return store.countOpenSubtasks(ticket.id())

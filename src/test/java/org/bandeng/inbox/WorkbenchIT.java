@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
 import org.bandeng.TownStories;
 import org.bandeng.support.Browser;
 import org.bandeng.support.FakeWeChat;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 
 /** A clerk's most frequent jobs in a real browser. Each call of {@code click}, {@code press} or {@code sendKeys} is one click. */
 @Tag(Tags.BROWSER)
@@ -108,6 +111,68 @@ class WorkbenchIT extends TownStories {
         desk.press("先看看");
         desk.click("form[action='/inbox/bulk'] button");
         hears(fitterZhao, "编号 " + number);
+    }
+
+    @Test
+    void theQueueIsClearedByKeyboard() {
+        List<TestResident> reporters =
+                Stream.generate(() -> TestResident.of(program)).limit(2).toList();
+        TicketNumber first = reporters.get(0).reports("7号楼1单元楼道灯坏了");
+        TicketNumber second = reporters.get(1).reports("8号楼1单元楼道灯坏了");
+
+        desk.go(program.address() + "/inbox");
+
+        // The blocked drain is for today, so it leads the queue.
+        desk.keys("je");
+        focused("resolve-note").sendKeys("已经疏通", Keys.chord(Keys.CONTROL, Keys.ENTER));
+        desk.awaitWords("#toast", other.toString());
+        desk.awaitWords(".panel-title", second.toString());
+        for (TicketNumber next : List.of(first, number)) {
+            desk.keys("xj");
+            desk.awaitWords(".panel-title", next.toString());
+        }
+        desk.keys("xe");
+        focused("bulk-words").sendKeys("换了声控开关");
+        desk.photograph("bulk-resolve");
+        desk.keys("\n");
+        assertThat(desk.awaitWords("main.list", "会办 2 张")).contains("要现场照片");
+        desk.photograph("bulk-resolve-preview");
+        desk.find("button:focus").sendKeys("\n");
+        desk.awaitWords("main.list", "办了 2 张");
+
+        hears(reporters.get(0), "换了声控开关");
+        hears(reporters.get(1), "换了声控开关");
+
+        desk.go(program.address() + "/inbox").keys("/声控开关 7号楼");
+        await().untilAsserted(() ->
+                assertThat(desk.text("#entries")).contains(first.toString()).doesNotContain(second.toString()));
+    }
+
+    @Test
+    void anOpenedFormHasTheCursor() {
+        desk.click(row + "a");
+        desk.click("#more-resolve summary");
+        assertThat(focused("resolve-note").isDisplayed()).isTrue();
+
+        desk.click("[href='/inbox/report']");
+        assertThat(focused("words").isDisplayed()).isTrue();
+    }
+
+    @Test
+    void aCorrectedFlatIsShownAndFound() {
+        desk.click(row + "a");
+        desk.click("#more-place summary");
+        desk.type("#place", "幸福里2号楼2单元601\n");
+        desk.awaitWords(row + ".entry-title", "2号楼2单元601门口垃圾");
+
+        desk.type("#search", "2-2-601");
+
+        await().untilAsserted(() ->
+                assertThat(desk.text("#entries")).contains(number.toString()).doesNotContain("下水道", "5号楼"));
+    }
+
+    private static WebElement focused(String id) {
+        return desk.find("#" + id + ":focus");
     }
 
     @Test

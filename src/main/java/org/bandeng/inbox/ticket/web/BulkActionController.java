@@ -81,7 +81,9 @@ class BulkActionController {
                 .filter(action -> !numbers.isEmpty() && numbers.size() <= MAX_TICKETS)
                 .flatMap(action -> Flux.fromIterable(numbers)
                         .concatMap(number -> visible(number.toString(), form))
-                        .map(ticket -> new Row(ticket, ticket.allows(action, actor) ? "" : "impossible"))
+                        .concatMap(ticket -> action == TicketAction.RESOLVE
+                                ? planResolution(ticket, actor)
+                                : Mono.just(new Row(ticket, ticket.allows(action, actor) ? "" : "impossible")))
                         .collectList()
                         .map(rows -> action == TicketAction.MERGE ? planMerge(rows, model) : rows))
                 .map(rows -> show(rows, false, form, model))
@@ -90,6 +92,16 @@ class BulkActionController {
                         false,
                         form,
                         model.addAttribute("problem", numbers.isEmpty() ? "none" : "incomplete"))));
+    }
+
+    /** Emergencies lead the queue, so selecting every row must not end one by accident. */
+    private Mono<Row> planResolution(Ticket ticket, Actor actor) {
+        if (!ticket.allows(TicketAction.RESOLVE, actor) && !ticket.allows(TicketAction.ACCEPT, actor)) {
+            return Mono.just(new Row(ticket, "impossible"));
+        }
+        return service.checkResolvable(ticket, TicketCommand.fixed(actor, ""))
+                .thenReturn(new Row(ticket, ticket.urgent() ? "emergency" : ""))
+                .onErrorResume(ValidationException.class, rejected -> Mono.just(new Row(ticket, rejected.code())));
     }
 
     private List<Row> planMerge(List<Row> rows, Model model) {
@@ -135,7 +147,7 @@ class BulkActionController {
                     case DISPATCH ->
                         staff.isAssignable(new StaffId(form.number("assignee"))).map(active -> active && hasWords);
                     case MERGE -> Mono.just(true);
-                    case NOTE, TAG -> Mono.just(hasWords);
+                    case NOTE, TAG, RESOLVE -> Mono.just(hasWords);
                     default ->
                         Mono.just(action == TicketAction.PRIORITIZE
                                 && Coded.find(Labels.Priority.class, form.value("priority"))
@@ -171,6 +183,11 @@ class BulkActionController {
                         .switchIfEmpty(ValidationException.error("impossible"))
                         .flatMap(into -> relations.merge(number, version, into.number(), by))
                         .then(tickets.byNumber(number));
+            case RESOLVE ->
+                ticket.urgent()
+                        ? ValidationException.error("emergency")
+                        : ticketActions.resolve(
+                                ticket, version, TicketCommand.fixed(command.actor(), command.note()), Mono.empty());
             case TAG ->
                 relations.tag(
                         number,

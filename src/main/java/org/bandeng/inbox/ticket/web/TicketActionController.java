@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.codec.multipart.FilePart;
 import org.springframework.stereotype.Controller;
-import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestPart;
@@ -52,7 +51,6 @@ class TicketActionController {
     private final StaffReplyService replies;
     private final PublishedDialogs dialogs;
     private final Clock clock;
-    private final TransactionalOperator transaction;
     private final TicketService service;
     private final NotificationService notifications;
 
@@ -116,23 +114,19 @@ class TicketActionController {
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
     }
 
-    /** Resolves a ticket and sends the photo to its reporter. Accepts the ticket first if nobody has. */
+    /** Resolves a ticket and sends the photo to its reporter. */
     private Mono<Ticket> resolve(Ticket ticket, Form form, @Nullable FilePart photo) {
         TicketCommand command = resolution(ticket, form, photo != null);
-        TicketCommand accept =
-                TicketCommand.of(TicketAction.ACCEPT, command.actor(), "").inPrivate();
-        return Mono.just(form.number("version"))
-                .flatMap(version -> ticket.allows(TicketAction.ACCEPT)
-                        ? service.change(ticket.number(), version, accept).map(Ticket::version)
-                        : Mono.just(version))
-                .delayUntil(version -> Uploads.readPicture(photo, MediaSource.MAX_BYTES)
+        return ticketActions.resolve(
+                ticket,
+                form.number("version"),
+                command,
+                Uploads.readPicture(photo, MediaSource.MAX_BYTES)
                         .flatMap(bytes -> replies.sendPicture(
                                 ticket.resident(),
                                 form.user().id(),
                                 bytes,
-                                ticket.id().value())))
-                .flatMap(version -> service.change(ticket.number(), version, command))
-                .as(transaction::transactional);
+                                ticket.id().value())));
     }
 
     private TicketCommand resolution(Ticket ticket, Form form, boolean hasPhoto) {

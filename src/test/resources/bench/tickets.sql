@@ -45,9 +45,10 @@ select number, (select max(id) from resident) - mix % 20000, 'category-' || p.po
 from (select * from planned order by i offset 0) planned join problem p on p.position = problem
     join spot s on s.position = mix % (select count(*) from spot) join person on person.position = s.position % 100;
 
-insert into ticket_event (ticket_id, version, type, actor, at, status, level, office, assignee_id, category, title, place_id, place_text)
+insert into ticket_event (ticket_id, version, type, actor, at, status, level, office, assignee_id, category, title, place_id, place_text, note)
 select t.id, step.version, step.type, 'system', opened_at + step.wait * (1 + t.id % 97) / 97, step.status, level, office, assignee_id,
-    category, title, place_id, place_text
+    category, title, place_id, place_text,
+    case when step.type = 'resolve' then (array['已换新灯泡', '已经疏通', '上门说过了', '电梯已修好', '清理完了'])[1 + t.id % 5] else '' end
 from ticket t, lateral (select * from (values (1, 'open', 'dispatched', interval '0'), (2, 'accept', 'accepted', interval '5 hours'),
     (3, 'resolve', 'resolved', interval '4 days'), (4, 'close', 'closed', interval '7 days')) steps (version, type, status, wait)
     where version <= t.version offset 0) step;

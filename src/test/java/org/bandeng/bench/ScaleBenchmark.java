@@ -39,8 +39,20 @@ public final class ScaleBenchmark {
     private static final Duration STALL = Duration.ofSeconds(22);
 
     private static final int MEGABYTE = 1 << 20;
-    private static final List<String> SEARCHES =
-            List.of("灯", "电梯", "3号楼 电梯", "独居老人", "核酸", "电梯 垃圾", "1号楼 单元 楼道 老人", "没有这个词", "王阿姨", "李建国", "1234568");
+    private static final List<String> SEARCHES = List.of(
+            "灯",
+            "电梯",
+            "3号楼 电梯",
+            "独居老人",
+            "核酸",
+            "电梯 垃圾",
+            "1号楼 单元 楼道 老人",
+            "没有这个词",
+            "王阿姨",
+            "李建国",
+            "1234568",
+            "疏通",
+            "2-2-601");
 
     private final TestProgram program;
     private final Clerk clerk;

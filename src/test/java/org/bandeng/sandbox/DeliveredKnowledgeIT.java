@@ -9,6 +9,7 @@ import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
 import org.bandeng.support.Tags;
 import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketService;
@@ -92,6 +93,26 @@ class DeliveredKnowledgeIT extends LampStories {
         assertThat(ticket("status")).isEqualTo("dispatched");
         chats.says(phone, "1");
         assertThat(ticket("status")).isEqualTo("accepted");
+    }
+
+    @Test
+    void templatesSayTodayAndHowManyJobs() {
+        reports(AccountKind.VERIFIED_SERVICE);
+        StaffId zhao = new StaffId((long) program.value("select id from staff where name = '赵师傅'"));
+        Phone phone = chats.newPhone();
+        chats.says(phone, "绑定 " + program.bean(LinkCodes.class).issue(zhao).block());
+        fallsSilent(phone);
+        dispatchTo(zhao);
+        reports(AccountKind.VERIFIED_SERVICE);
+        program.rows("update ticket set priority = 'today' where number = " + number);
+
+        dispatchTo(zhao);
+        assertThat(hears(phone, "【当天办】")).contains("派给您：");
+
+        program.bean(TicketService.class)
+                .reassignAllOf(zhao, ticket -> true, ChangeReason.AWAY)
+                .blockLast();
+        assertThat(hears(phone, "转走了")).containsPattern("转走了[0-9]+单：");
     }
 
     @Test

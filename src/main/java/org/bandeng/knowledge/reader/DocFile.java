@@ -48,7 +48,7 @@ final class DocFile {
     /** For each open field, whether its result has begun. What stands before is an instruction, such as a link's address. */
     private final Deque<Boolean> fields = new ArrayDeque<>();
 
-    private DocFile(HWPFDocument word) {
+    private DocFile(HWPFDocument word) throws IOException {
         this.word = word;
         this.formatting = new DocFormatting(word);
         this.numbering = new DocNumbering(word.getListTables());
@@ -59,7 +59,7 @@ final class DocFile {
             DocumentReader.require(!container.getRoot().hasEntry("EncryptedPackage"), "document-password");
             DocumentReader.require(container.getRoot().hasEntry("WordDocument"), "document-format");
             requireReadable(container);
-            return new DocFile(new HWPFDocument(container)).read();
+            return withOrWithoutFormatting(new HWPFDocument(container));
         } catch (ValidationException refused) {
             throw refused;
         } catch (IOException | RuntimeException broken) {
@@ -73,6 +73,16 @@ final class DocFile {
             FibBase header = new FibBase(in.readNBytes(FibBase.getSize()), 0);
             DocumentReader.require(!header.isFEncrypted(), "document-password");
             DocumentReader.require(header.getNFib() > WORD_95, "document-old-word");
+        }
+    }
+
+    private static DocumentText withOrWithoutFormatting(HWPFDocument word) {
+        try {
+            return new DocFile(word).read();
+        } catch (ValidationException refused) {
+            throw refused;
+        } catch (IOException | RuntimeException unreadableFormatting) {
+            return DocPlainText.of(word);
         }
     }
 
@@ -122,8 +132,9 @@ final class DocFile {
     private void add(Paragraph paragraph, Element parent) {
         Element markup = parent.appendElement("w:p");
         Element properties = markup.appendElement("w:pPr");
-        if (paragraph.getStyleIndex() >= 1 && paragraph.getStyleIndex() <= LAST_HEADING) {
-            DocFormatting.set(properties, "w:pStyle", "heading" + paragraph.getStyleIndex());
+        int style = formatting.styleOf(paragraph);
+        if (style >= 1 && style <= LAST_HEADING) {
+            DocFormatting.set(properties, "w:pStyle", "heading" + style);
         }
         numbering.describe(paragraph, properties);
         formatting.describe(paragraph, properties);
@@ -145,6 +156,8 @@ final class DocFile {
             }
         } else if (!fields.contains(false)) {
             addShown(piece, run, written);
+        } else if (piece.contains("FORMDROPDOWN") || piece.contains("FORMCHECKBOX")) {
+            written.appendElement("w:ddList");
         }
     }
 

@@ -1,5 +1,7 @@
 package org.bandeng.knowledge.reader;
 
+import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -10,8 +12,12 @@ import java.util.stream.Stream;
 import org.apache.poi.hwpf.HWPFDocument;
 import org.apache.poi.hwpf.model.CHPX;
 import org.apache.poi.hwpf.model.Colorref;
+import org.apache.poi.hwpf.model.ComplexFileTable;
+import org.apache.poi.hwpf.model.FileInformationBlock;
+import org.apache.poi.hwpf.model.PAPBinTable;
 import org.apache.poi.hwpf.model.PAPX;
 import org.apache.poi.hwpf.model.StyleSheet;
+import org.apache.poi.hwpf.model.TextPieceTable;
 import org.apache.poi.hwpf.sprm.SprmBuffer;
 import org.apache.poi.hwpf.sprm.SprmIterator;
 import org.apache.poi.hwpf.sprm.SprmOperation;
@@ -45,27 +51,47 @@ final class DocFormatting {
     private final StyleSheet styles;
     private final NavigableMap<Integer, CHPX> runs = new TreeMap<>();
     private final NavigableMap<Integer, PAPX> paragraphs = new TreeMap<>();
+    private final NavigableMap<Integer, PAPX> storedParagraphs = new TreeMap<>();
 
-    DocFormatting(HWPFDocument word) {
+    DocFormatting(HWPFDocument word) throws IOException {
         styles = word.getStyleSheet();
         word.getCharacterTable().getTextRuns().forEach(run -> runs.put(run.getStart(), run));
         word.getParagraphTable().getParagraphs().forEach(each -> paragraphs.put(each.getStart(), each));
+        FileInformationBlock header = word.getFileInformationBlock();
+        TextPieceTable pieces = new ComplexFileTable(word.getMainStream(), word.getTableStream(), header.getFcClx(), 0)
+                .getTextPieceTable();
+        new PAPBinTable(
+                        word.getMainStream(),
+                        word.getTableStream(),
+                        word.getDataStream(),
+                        header.getFcPlcfbtePapx(),
+                        header.getLcbPlcfbtePapx(),
+                        pieces)
+                .getParagraphs()
+                .forEach(each -> storedParagraphs.put(each.getStart(), each));
     }
 
     static Element set(Element properties, String name, Object value) {
         return properties.appendElement(name).attr("w:val", value.toString());
     }
 
+    /** The library splits a paragraph at a page break, and may leave its parts without their style. The file still has it. */
     SprmBuffer modifiersOf(Paragraph paragraph) {
-        return Objects.requireNonNull(paragraphs.floorEntry(paragraph.getEndOffset() - 1))
-                .getValue()
-                .getSprmBuf();
+        return Stream.of(paragraph.text().endsWith("\f") ? storedParagraphs : paragraphs, storedParagraphs)
+                .flatMap(all -> Stream.ofNullable(all.floorEntry(paragraph.getEndOffset() - 1)))
+                .flatMap(found -> Stream.ofNullable(found.getValue().getSprmBuf()))
+                .findFirst()
+                .orElseGet(() -> new SprmBuffer(STYLE_BYTES));
+    }
+
+    short styleOf(Paragraph paragraph) {
+        return LittleEndian.getShort(Arrays.copyOf(modifiersOf(paragraph).toByteArray(), STYLE_BYTES));
     }
 
     void describe(Paragraph paragraph, Element properties) {
         Stream.concat(
                         Stream.of(modifiersOf(paragraph).toByteArray()),
-                        Stream.ofNullable(styles.getPAPX(paragraph.getStyleIndex())))
+                        Stream.ofNullable(styles.getPAPX(styleOf(paragraph))))
                 .flatMap(modifiers ->
                         shadings(modifiers, STYLE_BYTES, PARAGRAPH_SHADING, OLD_PARAGRAPH_SHADING).stream())
                 .findFirst()
@@ -75,7 +101,7 @@ final class DocFormatting {
     void describe(CharacterRun run, Paragraph paragraph, Element properties) {
         CHPX modifiers =
                 Objects.requireNonNull(runs.floorEntry(run.getStartOffset())).getValue();
-        CharacterProperties all = modifiers.getCharacterProperties(styles, paragraph.getStyleIndex());
+        CharacterProperties all = modifiers.getCharacterProperties(styles, styleOf(paragraph));
         set(properties, "w:vanish", all.isFVanish() || all.isFRMarkDel());
         set(properties, "w:strike", all.isFStrike() || all.isFDStrike());
         set(properties, "w:sz", all.getHps());

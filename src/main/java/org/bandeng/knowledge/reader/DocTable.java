@@ -12,6 +12,7 @@ import org.apache.poi.hwpf.sprm.TableSprmUncompressor;
 import org.apache.poi.hwpf.usermodel.TableCellDescriptor;
 import org.apache.poi.hwpf.usermodel.TableProperties;
 import org.jsoup.nodes.Element;
+import org.springframework.util.Assert;
 
 /** Writes a table of a .doc file in the markup of .docx. Its rows have no common grid, so the cells' edges make one (MS-DOC, 2.4.3). */
 final class DocTable {
@@ -52,7 +53,8 @@ final class DocTable {
     void endRow(SprmBuffer modifiers) {
         TableProperties layout = TableSprmUncompressor.uncompressTAP(modifiers);
         // Without the edges of each cell, a price might get another column's name.
-        DocumentReader.require(layout.getItcMac() >= open.size(), "document-old-word");
+        Assert.state(layout.getItcMac() >= open.size(), "A row has more cells than edges");
+        Assert.noNullElements(layout.getRgtc(), "The library has read only a part of the row's layout");
         Element row = table.appendElement("w:tr");
         Element properties = row.appendElement("w:trPr");
         DocFormatting.set(properties, "w:tblHeader", layout.getFTableHeader());
@@ -91,7 +93,7 @@ final class DocTable {
     }
 
     void end() {
-        DocumentReader.require(open.isEmpty(), "document-damaged");
+        Assert.state(open.isEmpty(), "A row has no end");
         NavigableSet<Integer> edges = new TreeSet<>();
         rows.values().stream()
                 .flatMap(List::stream)

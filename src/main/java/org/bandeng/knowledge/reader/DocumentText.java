@@ -51,12 +51,19 @@ public record DocumentText(String text, List<Warning> warnings) {
         /** Footnotes and endnotes are not read, and may hold the condition of a price. */
         static final Warning NOTES = new Warning("notes", 0, "");
 
+        /** Only the bare text was read, without tables, automatic numbers and colours. */
+        static final Warning FORMATTING = new Warning("formatting", 0, "");
+
+        /** A form keeps values outside its text: in the XFA data of a PDF file, or in Word's old lists and check boxes. */
+        static final Warning FORM = new Warning("form", 0, "");
+
         public Warning {
             words = Excerpt.start(Lines.clean(words), LONGEST_WORDS);
         }
 
         private boolean isLoss() {
-            return Set.of("no-text", "page-signs", "signs", "notes").contains(code);
+            return Set.of("no-text", "page-signs", "signs", "notes", "form", "page-filled")
+                    .contains(code);
         }
 
         static Warning about(String words) {

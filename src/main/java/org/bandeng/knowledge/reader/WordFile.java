@@ -114,6 +114,7 @@ final class WordFile implements NodeFilter {
                         shown(Signs.normalize(element.wholeText()), Objects.requireNonNull(element.parent())));
             case "w:sym" -> parent.appendText(shown(symbol(element), Objects.requireNonNull(element.parent())));
             case "w:footnotereference", "w:endnotereference" -> warnings.add(Warning.NOTES);
+            case "w:ddlist", "w:checkbox" -> warnings.add(Warning.FORM);
             case "w:tab" -> parent.appendText(" ");
             case "w:nobreakhyphen" -> parent.appendText("-");
             case "w:br", "w:cr" -> parent.appendElement("br");

@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.poi.hwpf.HWPFDocument;
+import org.apache.poi.hwpf.model.PAPX;
+import org.apache.poi.hwpf.sprm.SprmBuffer;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 import org.apache.poi.util.LittleEndian;
 import org.bandeng.data.ValidationException;
@@ -87,6 +92,30 @@ class WordFilesTest {
     }
 
     @Test
+    void readsAParagraphWithAPageBreak() throws IOException {
+        HWPFDocument word = new HWPFDocument(new ByteArrayInputStream(handbookWith("苑便", "\f便")));
+        // Word stores only the style of a plain paragraph; LibreOffice adds more.
+        List<PAPX> paragraphs = word.getParagraphTable().getParagraphs();
+        paragraphs.remove(0);
+        paragraphs.set(0, new PAPX(0, paragraphs.get(0).getEnd(), new SprmBuffer(new byte[] {1, 0}, 2)));
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        word.write(file);
+
+        DocumentText read = DocFile.of(file.toByteArray());
+
+        assertThat(read.text()).contains("# 便民手册", "项目：换纱窗；材料费：45元");
+        assertThat(read.warnings()).isEmpty();
+    }
+
+    @Test
+    void showsTheBareTextIfARowHasACellTooMany() throws IOException {
+        DocumentText read = DocFile.of(handbookWith("换纱窗", "换\u0007窗"));
+
+        assertThat(read.text()).contains("装修押金2000元。", "更换窗户把手 15元 20元").doesNotContain("HYPERLINK");
+        assertThat(read.warnings()).containsExactly(Warning.FORMATTING);
+    }
+
+    @Test
     void aListBeginsAnewOrCountsOn() {
         WordNumbering numbering = new WordNumbering(Jsoup.parse("""
                 <w:abstractNum w:abstractNumId="0">
@@ -99,6 +128,14 @@ class WordFilesTest {
         assertThat(Stream.of("10", "11", "11", "10", "11", "20", "20", "90")
                         .map(each -> numbering.next(each.substring(0, 1), each.substring(1))))
                 .containsExactly("第十条", "a)", "b)", "第十一条", "a)", "第二十条", "第二十一条", "");
+    }
+
+    private static byte[] handbookWith(String words, String others) throws IOException {
+        HexFormat hex = HexFormat.of();
+        return hex.parseHex(hex.formatHex(file("handbook.doc"))
+                .replace(
+                        hex.formatHex(words.getBytes(StandardCharsets.UTF_16LE)),
+                        hex.formatHex(others.getBytes(StandardCharsets.UTF_16LE))));
     }
 
     private static void assertRefused(byte[] file, String code) {

@@ -8,6 +8,7 @@ import java.awt.geom.Rectangle2D;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import org.apache.pdfbox.contentstream.operator.Operator;
@@ -28,6 +29,7 @@ import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotation;
 import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotationLink;
 import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotationPopup;
 import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotationStrikeout;
+import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotationWidget;
 import org.apache.pdfbox.util.Matrix;
 import org.apache.pdfbox.util.Vector;
 import org.bandeng.knowledge.reader.PdfPaints.Colour;
@@ -46,6 +48,8 @@ final class PdfCanvas extends PdfPathEngine {
     private final PdfLayers layers;
     private final PdfPaints paints;
     private final List<PdfCharacter> characters = new ArrayList<>();
+    private final List<PdfCharacter> annotationCharacters = new ArrayList<>();
+    private final List<PdfField> fields = new ArrayList<>();
     private final List<PdfMark> marks = new ArrayList<>();
     private final List<Rectangle2D> rules = new ArrayList<>();
 
@@ -66,7 +70,9 @@ final class PdfCanvas extends PdfPathEngine {
         processPage(page);
         shown.clear();
         try {
-            for (PDAnnotation each : page.getAnnotations()) {
+            List<PDAnnotation> annotations = new ArrayList<>(page.getAnnotations());
+            annotations.sort(Comparator.comparing(PdfCanvas::isRedaction));
+            for (PDAnnotation each : annotations) {
                 showAnnotation(each);
             }
         } catch (IOException | RuntimeException damaged) {
@@ -76,6 +82,10 @@ final class PdfCanvas extends PdfPathEngine {
 
     List<PdfCharacter> characters() {
         return characters;
+    }
+
+    List<PdfField> fields() {
+        return fields;
     }
 
     List<PdfMark> marks() {
@@ -111,13 +121,12 @@ final class PdfCanvas extends PdfPathEngine {
         Matrix box = Matrix.getScaleInstance(advance, height).multiply(rendering);
         List<PdfMark> inks = inks(box.createAffineTransform().createTransformedShape(UNIT));
         String text = getGraphicsState().getTextState().getFont() == null ? Signs.UNKNOWN : PdfFonts.decode(font, code);
-        if (annotation == null) {
-            double size = Math.min(
-                    Math.hypot(rendering.getShearX(), rendering.getScaleY()),
-                    2 * Math.hypot(rendering.getScaleX(), rendering.getShearY()));
-            characters.add(new PdfCharacter(
-                    text, box, size * Math.abs(height) * getPage().getUserUnit(), inks, marks.size()));
-        }
+        double size = Math.min(
+                Math.hypot(rendering.getShearX(), rendering.getScaleY()),
+                2 * Math.hypot(rendering.getScaleX(), rendering.getShearY()));
+        (annotation == null ? characters : annotationCharacters)
+                .add(new PdfCharacter(
+                        text, box, size * Math.abs(height) * getPage().getUserUnit(), inks, marks.size()));
         if (isBlock(text)) {
             marks.addAll(inks);
         }
@@ -227,18 +236,41 @@ final class PdfCanvas extends PdfPathEngine {
         restoreGraphicsStack(
                 new ArrayDeque<>(List.of(new PDGraphicsState(getPage().getCropBox()))));
         Shape area = next.getRectangle().toGeneralPath();
-        if ("Redact".equals(next.getSubtype())) {
+        annotationCharacters.clear();
+        draw(next, area);
+        PdfFieldValue value = PdfFieldValue.of(next.getCOSObject());
+        if (value.kind() != PdfFieldValue.Kind.NONE && !area.getBounds2D().isEmpty()) {
+            fields.add(new PdfField(value, area, List.copyOf(annotationCharacters), marks.size()));
+        }
+    }
+
+    private static boolean isRedaction(PDAnnotation next) {
+        return "Redact".equals(next.getSubtype());
+    }
+
+    private void draw(PDAnnotation next, Shape area) throws IOException {
+        if (isRedaction(next)) {
             // Its author has marked the text for removal, and has not applied the mark.
             paint(area, false);
         } else if (next.getNormalAppearanceStream() != null) {
             super.showAnnotation(next);
         } else if (!(next instanceof PDAnnotationLink || next instanceof PDAnnotationPopup)) {
+            // Only its box is drawn, because the library's font has no Chinese characters.
+            String words = next.getContents();
+            next.setContents("");
             next.constructAppearances();
-            if (next.getNormalAppearanceStream() == null) {
+            next.setContents(words);
+            if (next.getNormalAppearanceStream() == null && !isTransparentField(next)) {
                 add(mark(area, UNKNOWN, false));
             }
             super.showAnnotation(next);
         }
+    }
+
+    private static boolean isTransparentField(PDAnnotation next) {
+        return next instanceof PDAnnotationWidget field
+                && (field.getAppearanceCharacteristics() == null
+                        || field.getAppearanceCharacteristics().getBackground() == null);
     }
 
     /** The library skips a sequence whose properties are missing, but not its end. So the sequences are counted here. */

@@ -13,6 +13,7 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.encryption.InvalidPasswordException;
 import org.apache.pdfbox.pdmodel.font.FontMappers;
+import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
 import org.bandeng.data.ValidationException;
 import org.bandeng.knowledge.reader.DocumentText.Warning;
 import org.bandeng.nlu.passage.LineShapes;
@@ -81,6 +82,11 @@ final class PdfFile {
                 text.chars().filter(each -> each == Signs.UNKNOWN.charAt(0)).count();
         DocumentReader.require(unknown <= MAX_UNKNOWN * text.length(), "document-scan");
         warnings.addAll(0, missing(withoutText));
+        // Without the null, the library would redraw the fields.
+        PDAcroForm form = document.getDocumentCatalog().getAcroForm(null);
+        if (form != null && form.hasXFA()) {
+            warnings.add(Warning.FORM);
+        }
         return new DocumentText(Signs.shown(text), warnings);
     }
 

@@ -39,7 +39,9 @@ final class PdfPage {
     private final List<Glyph> hidden = new ArrayList<>();
     private final List<Glyph> doubtful = new ArrayList<>();
     private final StringBuilder turned = new StringBuilder();
+    private final List<String> doubtfulValues = new ArrayList<>();
     private final PdfCanvas canvas;
+    private final boolean lacksText;
 
     PdfPage(PdfCanvas canvas, int rotation) {
         this.canvas = canvas;
@@ -57,6 +59,9 @@ final class PdfPage {
                         .getBounds2D())
                 .toList();
         canvas.characters().forEach(each -> add(each, each.box().multiply(upright)));
+        lacksText = showsNoText();
+        List<Glyph> printed = List.copyOf(glyphs);
+        canvas.fields().forEach(field -> fillIn(field, upright, printed));
         glyphs.addAll(gaps());
     }
 
@@ -76,12 +81,16 @@ final class PdfPage {
     }
 
     /** A scanner's app may add a line with its name. Recognized text behind a scan is hidden, and may have wrong digits. */
-    boolean isScan() {
+    private boolean isScan() {
         return canvas.isMostlyPictures() && drawn.size() < 30;
     }
 
     /** Whether it shows something, but no text beside its number: a scan, a drawing, or letters that were turned into curves. */
     boolean lacksText() {
+        return lacksText;
+    }
+
+    private boolean showsNoText() {
         return isScan()
                 || (glyphs.stream().noneMatch(glyph -> glyph.text.matches("[\\p{L}" + Signs.UNKNOWN + "&&[^第共页]].*"))
                         && canvas.marks().stream().anyMatch(mark -> !mark.isBlank()));
@@ -98,6 +107,10 @@ final class PdfPage {
         }
         if (turned.codePoints().filter(Character::isLetterOrDigit).count() > MAX_STRAY_CHARACTERS) {
             warnings.add(new Warning("page-turned", number, turned.toString()));
+        }
+        String filled = String.join(" ", doubtfulValues);
+        if (!filled.isBlank()) {
+            warnings.add(new Warning("page-filled", number, filled));
         }
         String signs =
                 Signs.placesIn(PdfLine.of(glyphs()).stream().map(PdfLine::text).collect(Collectors.joining("\n")));
@@ -137,6 +150,45 @@ final class PdfPage {
                 doubtful.add(glyph);
             }
         }
+    }
+
+    /** Puts a value in the place of the printed blank. One that does not fit there is named for checking. */
+    private void fillIn(PdfField field, Matrix upright, List<Glyph> printed) {
+        Rectangle2D room = field.bounds(upright);
+        List<PdfCharacter> characters = field.characters(upright);
+        int first = glyphs.size();
+        characters.forEach(each -> add(each, each.box().multiply(upright)));
+        List<Glyph> value = glyphs.subList(first, glyphs.size());
+        boolean fits = value.size() == characters.size() && alignWithLabel(value, room, printed);
+        doubtfulValues.add(
+                fits || field.value().text().isEmpty()
+                        ? field.doubt()
+                        : field.value().text());
+        if (!value.isEmpty()) {
+            glyphs.subList(0, first)
+                    .removeIf(
+                            glyph -> isBlankToFill(glyph) && room.intersects(glyph.x, glyph.centreY(), glyph.width, 1));
+        }
+    }
+
+    /** A field is drawn by hand, and seldom on its label's baseline. Returns false if value and printed text may get mixed. */
+    private static boolean alignWithLabel(List<Glyph> value, Rectangle2D room, List<Glyph> printed) {
+        List<Glyph> beside = printed.stream()
+                .filter(glyph -> !isBlankToFill(glyph) && glyph.y > room.getMinY() && glyph.centreY() < room.getMaxY())
+                .toList();
+        if (PdfLine.of(value).size() != 1) {
+            return beside.isEmpty();
+        }
+        Glyph start = value.get(0);
+        beside.stream()
+                .min(Comparator.comparingDouble(label -> Math.abs(label.centreY() - start.centreY())))
+                .ifPresent(label ->
+                        value.replaceAll(each -> new Glyph(each.text, each.x, label.y, each.width, each.size)));
+        return beside.stream().noneMatch(glyph -> room.contains(glyph.centreX(), glyph.centreY()));
+    }
+
+    private static boolean isBlankToFill(Glyph glyph) {
+        return glyph.text.isBlank() || "_＿□☐".contains(glyph.text);
     }
 
     /** Hidden words leave no gap if a correction is written on top of them. */

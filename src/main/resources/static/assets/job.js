@@ -1,6 +1,9 @@
 // Comforts for the assignee's page, which also works without them.
 const MOST_PHOTOS = 4;
 const LONGEST_SIDE = 1600;
+const READABLE_SIDE = 1080;
+// Safari's canvas holds 16 million.
+const MOST_PIXELS = 12e6;
 
 const viewer = document.getElementById('viewer');
 document.querySelectorAll('#job .photos a').forEach(link => link.addEventListener('click', event => {
@@ -16,15 +19,25 @@ document.querySelectorAll('.phrases button').forEach(button => {
   button.addEventListener('click', () => { button.form.elements.words.value = button.textContent; });
 });
 
+// A long screenshot keeps its width, as it does on the server.
+function scaleOf(shorter, longer) {
+  const wanted = Math.max(LONGEST_SIDE / longer, longer > 2 * shorter ? READABLE_SIDE / shorter : 0);
+  return Math.min(1, wanted, Math.sqrt(MOST_PIXELS / (shorter * longer)));
+}
+
 // A camera's photo has several megabytes, and a stairwell has little signal.
 async function shrink(file) {
   const canvas = document.createElement('canvas');
   try {
     const image = await createImageBitmap(file);
-    const scale = Math.min(1, LONGEST_SIDE / Math.max(image.width, image.height));
+    const scale = scaleOf(Math.min(image.width, image.height), Math.max(image.width, image.height));
     canvas.width = image.width * scale;
     canvas.height = image.height * scale;
-    canvas.getContext('2d').drawImage(image, 0, 0, canvas.width, canvas.height);
+    const pen = canvas.getContext('2d');
+    // A JPEG has no transparency, and would be black there.
+    pen.fillStyle = '#fff';
+    pen.fillRect(0, 0, canvas.width, canvas.height);
+    pen.drawImage(image, 0, 0, canvas.width, canvas.height);
     const blob = await new Promise(done => canvas.toBlob(done, 'image/jpeg', 0.85));
     return { canvas, file: blob ? new File([blob], 'photo.jpg', { type: blob.type }) : file };
   } catch {

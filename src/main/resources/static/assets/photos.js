@@ -15,6 +15,8 @@ function showPhoto(index) {
   photo.turned = 0;
   const image = document.getElementById('photo-image');
   image.className = '';
+  // A long screenshot scrolls. Fitted to the window, it would be a thin strip.
+  image.onload = function () { image.classList.toggle('long', image.naturalHeight > 2.5 * image.naturalWidth); };
   image.src = all[photo.at].href;
   image.alt = all[photo.at].querySelector('img').alt;
   document.getElementById('photo-file').href = all[photo.at].href;
@@ -33,6 +35,7 @@ document.addEventListener('click', function (event) {
   if (event.target.closest('[data-photo-turn]')) {
     photo.turned = (photo.turned + 1) % 4;
     document.getElementById('photo-image').className = 'turned-' + photo.turned;
+    if (photo.turned === 0) { showPhoto(photo.at); }
   }
   if (event.target.closest('[data-photo-close]')) { viewer.close(); }
 });

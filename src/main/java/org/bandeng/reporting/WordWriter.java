@@ -1,7 +1,6 @@
 package org.bandeng.reporting;
 
 import java.awt.image.BufferedImage;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,8 +11,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
-import net.coobird.thumbnailator.Thumbnails;
 import org.bandeng.media.MediaService;
+import org.bandeng.media.PictureScaler;
 import org.springframework.stereotype.Component;
 import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
@@ -35,6 +34,9 @@ public class WordWriter {
 
     /** A photo is printed 7.2 cm wide, where more pixels would only make the file larger. */
     private static final int PHOTO_PIXELS = 900;
+
+    /** Several reports may be written while a new photo is stored. */
+    private static final double MEMORY_SHARE = 0.25;
 
     /** The room for a photo in English Metric Units, of which 360,000 make a centimetre. */
     private static final double PHOTO_WIDTH = 2_592_000;
@@ -80,15 +82,13 @@ public class WordWriter {
 
     /** Encoding it anew also drops the position that a photo of an earlier release may carry. */
     private static Picture scaled(long id, byte[] bytes) throws IOException {
-        BufferedImage image = Thumbnails.of(new ByteArrayInputStream(bytes))
-                .size(PHOTO_PIXELS, PHOTO_PIXELS)
-                .imageType(BufferedImage.TYPE_INT_RGB)
-                .asBufferedImage();
-        ByteArrayOutputStream jpeg = new ByteArrayOutputStream();
-        Thumbnails.of(image).scale(1).outputFormat("jpg").toOutputStream(jpeg);
+        BufferedImage image = new PictureScaler(PHOTO_PIXELS, MEMORY_SHARE).read(bytes);
         double scale = Math.min(PHOTO_WIDTH / image.getWidth(), PHOTO_HEIGHT / image.getHeight());
         return new Picture(
-                id, jpeg.toByteArray(), Math.round(image.getWidth() * scale), Math.round(image.getHeight() * scale));
+                id,
+                PictureScaler.jpeg(image),
+                Math.round(image.getWidth() * scale),
+                Math.round(image.getHeight() * scale));
     }
 
     private byte[] zip(WorkReport report, Map<Long, Picture> pictures, Locale locale) throws IOException {

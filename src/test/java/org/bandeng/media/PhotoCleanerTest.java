@@ -14,10 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.bandeng.spreadsheet.ImportLimiter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how photos are converted before they are stored. */
 class PhotoCleanerTest {
@@ -80,6 +83,42 @@ class PhotoCleanerTest {
         assertThat(MediaFormat.of(MediaFormat.Kind.IMAGE, kept)).hasValue(MediaFormat.JPEG);
     }
 
+    @ParameterizedTest
+    @CsvSource({"png, 1080, 9600, 1080", "jpg, 1080, 20000, 805", "jpg, 9600, 1080, 9600", "png, 1, 70000, 1"})
+    void aLongScreenshotStaysReadable(String format, int width, int height, int keptWidth) throws IOException {
+        BufferedImage kept = cleaned(picture(format, width, height));
+
+        assertThat(kept.getWidth()).isEqualTo(keptWidth);
+        assertThat(IntStream.range(0, kept.getHeight())
+                        .map(y -> new Color(kept.getRGB(keptWidth - 1, y)).getBlue())
+                        .distinct())
+                .as("no line between the strips")
+                .containsExactly(Color.GRAY.getBlue());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"png", "gif"})
+    void transparencyBecomesWhite(String format) throws IOException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(40, 30, BufferedImage.TYPE_INT_ARGB), format, file);
+
+        assertThat(new Color(cleaned(file.toByteArray()).getRGB(5, 5))).isEqualTo(Color.WHITE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 9, 9", "2, 390, 9", "3, 390, 290", "4, 9, 290", "5, 9, 35", "6, 290, 9", "7, 290, 390", "8, 9, 390"
+    })
+    void aPhotoWithXmpBeforeExifStandsUpright(int orientation, int redX, int redY) throws IOException {
+        String xmp = "http://ns.adobe.com/xap/1.0/\0<x:xmpmeta/>";
+        String photo = new StringBuilder(text(withExif(picture("jpg", 400, 300), orientation)))
+                .insert(2, "\u00FF\u00E1\0" + (char) (xmp.length() + 2) + xmp)
+                .toString();
+
+        BufferedImage kept = cleaned(photo.getBytes(StandardCharsets.ISO_8859_1));
+
+        assertThat(new Color(kept.getRGB(redX, redY)).getRed()).isGreaterThan(200);
+    }
+
     /** libheif may not be installed, so a script that takes the same arguments replaces it. */
     @Test
     void aPhotoOfAnIphoneIsConverted() throws IOException {
@@ -102,6 +141,10 @@ class PhotoCleanerTest {
         assertThatThrownBy(() -> cleaner.clean("\u00FF\u00D8\u00FF nothing".getBytes(StandardCharsets.ISO_8859_1))
                         .block())
                 .isInstanceOf(MediaService.UnsupportedMediaException.class);
+    }
+
+    private BufferedImage cleaned(byte[] file) throws IOException {
+        return ImageIO.read(new ByteArrayInputStream(cleaner.clean(file).block()));
     }
 
     /** Grey, with a red upper left corner. */

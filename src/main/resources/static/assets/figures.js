@@ -17,8 +17,12 @@
       cursor: { drag: { x: false, y: false } },
       scales: { y: { range: function (u, min, max) { return [0, Math.max(max, 4) * 1.1]; } } },
       axes: [
-        { stroke: ink, grid: { show: false }, values: function (u, marks) {
-          return marks.map(function (mark) { const day = new Date(mark * 1000); return (day.getMonth() + 1) + '-' + day.getDate(); });
+        { stroke: ink, space: days.length > 366 ? 70 : 50, grid: { show: false }, values: function (u, marks) {
+          return marks.map(function (mark) {
+            const day = new Date(mark * 1000);
+            const month = day.getMonth() + 1;
+            return days.length > 366 ? day.getFullYear() + '-' + month : month + '-' + day.getDate();
+          });
         } },
         { stroke: ink, grid: { stroke: style.getPropertyValue('--line').trim() }, incrs: [1, 2, 5, 10, 20, 50, 100, 200, 500] }
       ],

@@ -1,10 +1,8 @@
 package org.bandeng.reporting.web;
 
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,6 +19,7 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.reporting.Breakdown;
 import org.bandeng.reporting.Summary;
@@ -43,8 +42,6 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class StatisticsController {
 
-    private static final int DEFAULT_DAYS = 30;
-    private static final int MAX_DAYS = 400;
     private static final int MAX_BUILDINGS = 60;
     private static final double MINUTES = 60;
 
@@ -99,11 +96,13 @@ class StatisticsController {
             @RequestParam(defaultValue = "") String from,
             @RequestParam(defaultValue = "") String until,
             Model model) {
-        LocalDate last = day(until).orElseGet(this::today);
-        LocalDate first = day(from)
-                .filter(day -> !day.isAfter(last) && ChronoUnit.DAYS.between(day, last) < MAX_DAYS)
-                .orElse(last.minusDays(DEFAULT_DAYS - 1));
-        return fill(user, first, last, model).thenReturn("inbox/figures");
+        try {
+            DateRange days = DateRange.forStatistics(from, until, today());
+            return fill(user, days.first(), days.last(), model).thenReturn("inbox/figures");
+        } catch (ValidationException refused) {
+            model.addAttribute("first", from).addAttribute("last", until).addAttribute("refusal", refused.code());
+            return Mono.just("inbox/figures");
+        }
     }
 
     private Mono<Void> fill(StaffUser user, LocalDate first, LocalDate last, Model model) {
@@ -139,14 +138,6 @@ class StatisticsController {
 
     private LocalDate today() {
         return LocalDate.ofInstant(times.now(), times.zone());
-    }
-
-    private static Optional<LocalDate> day(String text) {
-        try {
-            return text.isBlank() ? Optional.empty() : Optional.of(LocalDate.parse(text.strip()));
-        } catch (DateTimeException e) {
-            return Optional.empty();
-        }
     }
 
     /** Includes retired and merged places, which old tickets still name. */

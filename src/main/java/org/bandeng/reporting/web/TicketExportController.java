@@ -1,5 +1,6 @@
 package org.bandeng.reporting.web;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -22,6 +23,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.community.household.HouseholdService;
+import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.web.ListFilter;
 import org.bandeng.ticket.CallerVisibility;
@@ -35,9 +37,11 @@ import org.bandeng.ticket.survey.SurveyService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.core.io.buffer.DataBuffer;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import reactor.core.publisher.Flux;
@@ -92,13 +96,23 @@ class TicketExportController {
     @GetMapping("/inbox/tickets.csv")
     ResponseEntity<Flux<DataBuffer>> csv(
             @AuthenticationPrincipal StaffUser user, @ModelAttribute ListFilter filter, Locale locale) {
+        DateRange.check(filter.from(), filter.until());
         return SpreadsheetDownloads.csv("tickets", header(locale), rows(user, filter, locale));
     }
 
     @GetMapping("/inbox/tickets.xlsx")
     ResponseEntity<Flux<DataBuffer>> xlsx(
             @AuthenticationPrincipal StaffUser user, @ModelAttribute ListFilter filter, Locale locale) {
+        DateRange.check(filter.from(), filter.until());
         return SpreadsheetDownloads.xlsx("tickets", header(locale), rows(user, filter, locale));
+    }
+
+    /** A download has no page to return to. */
+    @ExceptionHandler
+    ResponseEntity<String> refused(ValidationException problem, Locale locale) {
+        return ResponseEntity.badRequest()
+                .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
+                .body(message("rejected." + problem.code(), locale));
     }
 
     private List<String> header(Locale locale) {

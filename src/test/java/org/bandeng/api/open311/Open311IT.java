@@ -258,6 +258,7 @@ class Open311IT {
                 "services/nothing.json | 404 | service_code was not found: nothing",
                 "services/lighting.json | 404 | service_code lighting has no definition: its metadata is false",
                 "tokens/1011.json | 404 | token was not found: 1011",
+                "requests.json?start_date=2026-02-01T00:00:00Z&end_date=2026-01-01T00:00:00Z | 400 | start_date may not be after end_date",
                 "requests.json?start_date=yesterday | 400 | start_date must be like 2026-01-01T00:00:00Z",
                 "requests.json?start_date=2025-01-01T00:00:00Z&end_date=2026-01-01T00:00:00Z | 400 | start_date and end_date may not span more than 90 days",
                 "requests.json?status=lost | 400 | status is open or closed",

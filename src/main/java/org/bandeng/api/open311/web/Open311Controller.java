@@ -162,6 +162,9 @@ public class Open311Controller {
         Instant until = end.orElseGet(
                 () -> start.map(from -> earlier(from.plus(MAX_PERIOD), now)).orElse(now));
         Instant from = start.orElseGet(() -> until.minus(MAX_PERIOD));
+        if (end.isPresent() && from.isAfter(until)) {
+            throw new Open311Exception(HttpStatus.BAD_REQUEST, "start_date may not be after end_date");
+        }
         if (Duration.between(from, until).compareTo(MAX_PERIOD) > 0) {
             throw new Open311Exception(
                     HttpStatus.BAD_REQUEST, "start_date and end_date may not span more than 90 days");

@@ -88,8 +88,10 @@ final class ReportComposer {
         }
         long change = now.opened() - was.opened();
         List<String> sentences = new ArrayList<>();
+        String trend = change == 0 ? "lead.same" : change > 0 ? "lead.more" : "lead.fewer";
+        // In an office's first year, the work has not grown from nothing.
         sentences.add(words.own(
-                change == 0 ? "lead.same" : change > 0 ? "lead.more" : "lead.fewer",
+                isYear() && was.opened() == 0 ? "lead.first" : trend,
                 thisPeriod(),
                 now.opened(),
                 lastPeriod(),
@@ -118,13 +120,21 @@ final class ReportComposer {
         ReportPeriod period = data.period();
         Map<LocalDate, Long> days = new Breakdown(data.tickets().all())
                 .byDay(period.first(), period.last(), data.madeAt().getZone());
-        blocks.add(new Caption(words.own("days")));
+        String pattern = isYear() ? "month" : "day-of-" + period.unit().code();
+        Map<String, Long> bars = new LinkedHashMap<>();
+        days.forEach((day, count) -> bars.merge(words.time(pattern, day), count, Long::sum));
+        String name = words.own(isYear() ? "months" : "days");
+        blocks.add(new Caption(name));
         blocks.add(new Chart(
-                words.own("days"),
+                name,
                 true,
-                days.entrySet().stream()
-                        .map(day -> new Bar(words.time("day-of-" + period.unit().code(), day.getKey()), day.getValue()))
+                bars.entrySet().stream()
+                        .map(bar -> new Bar(bar.getKey(), bar.getValue()))
                         .toList()));
+    }
+
+    private boolean isYear() {
+        return data.period().unit() == ReportPeriod.Unit.YEAR;
     }
 
     private void backlog() {
@@ -222,9 +232,9 @@ final class ReportComposer {
     }
 
     private void repeated() {
-        List<List<String>> rows = data.tickets().repeated().stream()
+        List<List<String>> rows = data.tickets().repeated(data.subjects()).stream()
                 .map(group -> List.of(
-                        words.category(group.key().title()),
+                        name(group.key()),
                         group.key().place().fullName(),
                         String.valueOf(group.summary().opened()),
                         group.summary().open() == 0
@@ -241,6 +251,12 @@ final class ReportComposer {
                     List.of(28, 34, 14, 24),
                     rows));
         }
+    }
+
+    private String name(ReportTickets.Problem problem) {
+        String category = words.category(problem.title());
+        String subject = problem.subject().name();
+        return subject.isEmpty() ? category : words.own("repeated.subject", category, subject);
     }
 
     private void topics() {
@@ -351,6 +367,10 @@ final class ReportComposer {
     }
 
     private String lastPeriod() {
-        return words.own("last." + data.period().unit().code());
+        ReportPeriod period = data.period();
+        return words.own(
+                period.isRunningYear(data.madeAt().toLocalDate())
+                        ? "last.year-to-date"
+                        : "last." + period.unit().code());
     }
 }

@@ -4,6 +4,8 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.Scope;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.issue.TicketSubjects.Subject;
 import org.bandeng.topic.TopicStatistics;
 import org.bandeng.visit.VisitCounts;
 
@@ -19,6 +21,7 @@ record ReportData(
         ZonedDateTime madeAt,
         Scope scope,
         ReportTickets tickets,
+        Map<TicketNumber, Subject> subjects,
         Summary previous,
         Map<String, Long> ages,
         List<TopicStatistics.Digest> topics,

@@ -10,7 +10,7 @@ import java.time.temporal.TemporalAdjusters;
 import org.bandeng.data.Coded;
 
 /**
- * A week from Monday to Sunday, or a calendar month. Pure.
+ * A week from Monday to Sunday, a calendar month or a calendar year. Pure.
  *
  * @param first any day of it becomes its first day
  */
@@ -19,16 +19,23 @@ public record ReportPeriod(Unit unit, LocalDate first) {
     /** The length of a period. */
     public enum Unit implements Coded {
         WEEK,
-        MONTH;
+        MONTH,
+        YEAR;
 
         private Period length() {
-            return this == WEEK ? Period.ofWeeks(1) : Period.ofMonths(1);
+            return switch (this) {
+                case WEEK -> Period.ofWeeks(1);
+                case MONTH -> Period.ofMonths(1);
+                case YEAR -> Period.ofYears(1);
+            };
         }
 
         private TemporalAdjuster start() {
-            return this == WEEK
-                    ? TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY)
-                    : TemporalAdjusters.firstDayOfMonth();
+            return switch (this) {
+                case WEEK -> TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY);
+                case MONTH -> TemporalAdjusters.firstDayOfMonth();
+                case YEAR -> TemporalAdjusters.firstDayOfYear();
+            };
         }
     }
 
@@ -46,6 +53,15 @@ public record ReportPeriod(Unit unit, LocalDate first) {
 
     public LocalDate last() {
         return next().first.minusDays(1);
+    }
+
+    boolean isRunningYear(LocalDate today) {
+        return unit == Unit.YEAR && first.getYear() == today.getYear();
+    }
+
+    /** Returns the day after the days that it is compared with. Half a year is not compared with a whole one. */
+    LocalDate comparedUntil(LocalDate today) {
+        return isRunningYear(today) ? today.minusYears(1).plusDays(1) : first;
     }
 
     Instant from(ZoneId zone) {

@@ -12,6 +12,8 @@ import org.bandeng.chinese.NaturalOrder;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Scope;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.issue.TicketSubjects.Subject;
 import org.bandeng.ticket.search.TicketTimes;
 
 /**
@@ -36,8 +38,13 @@ record ReportTickets(List<TicketTimes> all, Predicate<TicketTimes> confidential,
     /** Their photos mostly show the inside of a home or a person in need, also if no room is named. */
     private static final Set<String> PRIVATE = Set.of("water-power-gas-heating", "emergency");
 
-    /** A category at a building, or at a named place outdoors. */
-    record Problem(String title, Place place) {}
+    /** Each is about one installation. A lift that stops and later shakes is one problem, unlike ice and rubbish. */
+    private static final Set<String> INSTALLATIONS = Set.of("elevator", "lighting");
+
+    private static final Subject WHOLE_CATEGORY = new Subject("", 0);
+
+    /** One thing of a category at a building, or at a named place outdoors. */
+    record Problem(String title, Subject subject, Place place) {}
 
     Summary total() {
         return Summary.of(all);
@@ -77,15 +84,21 @@ record ReportTickets(List<TicketTimes> all, Predicate<TicketTimes> confidential,
     }
 
     /** Returns the problems that have several tickets, the most frequent first. */
-    List<Breakdown.Group<Problem>> repeated() {
+    List<Breakdown.Group<Problem>> repeated(Map<TicketNumber, Subject> subjects) {
         return shown()
                 .by(each -> placeOf(each)
                         .filter(place -> place.kind() != Place.Kind.COMPOUND && !NO_PROBLEMS.contains(each.category()))
-                        .map(place -> new Problem(each.title(), place)))
+                        .flatMap(place ->
+                                subjectOf(each, subjects).map(subject -> new Problem(each.title(), subject, place))))
                 .stream()
                 .filter(group -> group.summary().opened() > 1)
                 .limit(MAX_REPEATED)
                 .toList();
+    }
+
+    private static Optional<Subject> subjectOf(TicketTimes ticket, Map<TicketNumber, Subject> subjects) {
+        return Optional.ofNullable(
+                INSTALLATIONS.contains(ticket.category()) ? WHOLE_CATEGORY : subjects.get(ticket.number()));
     }
 
     /** Returns the finished tickets that may serve as examples, the best rated first. */

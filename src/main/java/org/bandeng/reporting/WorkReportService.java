@@ -1,11 +1,14 @@
 package org.bandeng.reporting;
 
 import java.time.Clock;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
@@ -18,6 +21,7 @@ import org.bandeng.inbox.AccessService;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketVisibility;
+import org.bandeng.ticket.issue.TicketSubjects;
 import org.bandeng.ticket.search.TicketStatistics;
 import org.bandeng.ticket.search.TicketTimes;
 import org.bandeng.ticket.volunteer.VolunteerRepository;
@@ -38,6 +42,7 @@ public class WorkReportService {
 
     private final AccessService access;
     private final TicketStatistics statistics;
+    private final TicketSubjects subjects;
     private final TopicStatistics topics;
     private final ActivityStatistics activities;
     private final VolunteerRepository volunteers;
@@ -70,6 +75,10 @@ public class WorkReportService {
                 && LocalDate.now(clock).getDayOfMonth() > MID_MONTH) {
             return Mono.just(running);
         }
+        // An office writes its summary of the year before the year has ended.
+        if (running.unit() == ReportPeriod.Unit.YEAR && LocalDate.now(clock).getMonth() == Month.DECEMBER) {
+            return Mono.just(running);
+        }
         ReportPeriod last = running.previous();
         return access.visibilityOf(user)
                 .flatMap(visibility -> statistics
@@ -88,7 +97,7 @@ public class WorkReportService {
         ZoneId zone = clock.getZone();
         Scope scope = visibility.scope();
         return Mono.zip(
-                        opened(period.previous(), visibility).map(Summary::of),
+                        previous(period, visibility),
                         statistics.openByAge(visibility),
                         topics.underWay(period.from(zone), period.until(zone), scope)
                                 .collectList(),
@@ -100,19 +109,32 @@ public class WorkReportService {
                                 .collectList()
                                 .zipWith(
                                         volunteers.count(period.from(zone), period.until(zone), scope),
-                                        NeighbourlyWork::new))
+                                        NeighbourlyWork::new),
+                        subjects.between(period.from(zone), period.until(zone)))
                 .map(parts -> new ReportData(
                         name(locale),
                         period,
                         ZonedDateTime.now(clock),
                         scope,
                         tickets,
+                        parts.getT7(),
                         parts.getT1(),
                         parts.getT2(),
                         parts.getT3(),
                         parts.getT6(),
                         parts.getT4(),
                         parts.getT5()));
+    }
+
+    private Mono<Summary> previous(ReportPeriod period, TicketVisibility visibility) {
+        ZoneId zone = clock.getZone();
+        Instant until =
+                period.comparedUntil(LocalDate.now(clock)).atStartOfDay(zone).toInstant();
+        return statistics
+                .groups(period.previous().from(zone), until, visibility, Map.of())
+                .filter(group -> group.dimension() == TicketStatistics.Dimension.NOTHING)
+                .single()
+                .map(all -> Summary.of(all.totals()));
     }
 
     /** The name stands in the title and under the report, so no copy of an invented one passes as real. */

@@ -20,6 +20,7 @@
             "publishing",
             "ticket",
             "ticket :: appointment",
+            "ticket :: issue",
             "ticket :: search",
             "ticket :: survey",
             "ticket :: volunteer",

@@ -251,6 +251,61 @@ class ReportStoriesIT extends TownStories {
         assertThat(page(next).text()).contains("日期看不懂");
     }
 
+    @Test
+    void theAnnualReportCountsByMonth() throws Exception {
+        registered("elevator", "7号楼1单元");
+        Document report = page(page("/inbox/figures").select("a:contains(年报)").attr("href") + "?of=" + today());
+        Map<String, byte[]> word = unzip(clerk.download(report.select("#word").attr("href")));
+        String opened = page("/inbox/figures?from=" + today().withDayOfYear(1))
+                .selectFirst("dt:containsOwn(新登记) + dd")
+                .text();
+
+        assertThat(report.select(".columns span").eachText()).hasSize(12).startsWith("1月");
+        assertIsWhole(word);
+        assertThat(xml(word, "word/document.xml").text()).contains("工作年报", "本年度共登记事项 " + opened + " 件", "上年同期");
+        assertThat(page("/inbox/figures/year?of=" + today().plusYears(1)).text())
+                .contains("上年 " + opened);
+    }
+
+    @Test
+    void aSpanIsServedWholeOrRefused() throws Exception {
+        registered("elevator", "7号楼1单元");
+        assertThat(page("/inbox/figures?from=" + today().minusDays(799)).select(".chart tr"))
+                .hasSize(800);
+        assertThat(page("/inbox/figures?from=2001-01-01").text()).contains("最多统计 10 年");
+        for (Map.Entry<String, String> span : Map.of(
+                        "from=2026-02-01&until=2026-01-01",
+                        "比结束日期晚",
+                        "from=2026-02-30",
+                        "看不懂",
+                        "until=-2026-01-01",
+                        "看不懂")
+                .entrySet()) {
+            assertThat(page("/inbox/figures?" + span.getKey()).select("main").text())
+                    .contains(span.getValue())
+                    .doesNotContain("办结率");
+            assertThat(clerk.get("/inbox/tickets.xlsx?" + span.getKey()).body()).contains(span.getValue());
+        }
+    }
+
+    @Test
+    void onlyTheSameThingIsARepeatedProblem() throws Exception {
+        TestResident caller = TestResident.of(program);
+        caller.says("你好");
+        for (String words : List.of("门口结冰了没人铲", "楼道墙上贴满了小广告", "门口垃圾没人清", "有人乱发传单", "垃圾桶满了", "的垃圾箱三天没倒")) {
+            wangFang.registersFor(caller.openId(), "sanitation", "6号楼1单元", "6号楼1单元" + words);
+        }
+        for (String words : List.of("楼道好久没人打扫", "楼道一直没人打扫，很脏")) {
+            wangFang.registersFor(caller.openId(), "sanitation", "8号楼1单元", words);
+        }
+        await("the issues").until(() -> program.rows(
+                        "select 1 from ticket where issue_id is null and category = 'sanitation' and not words_forgotten")
+                .isEmpty());
+
+        assertThat(page(WEEK + "?of=" + today()).select("tr:contains(件在办)").eachText())
+                .containsExactlyInAnyOrder("环境卫生（垃圾桶） 幸福里6号楼 2 2 件在办", "环境卫生 幸福里8号楼 2 2 件在办");
+    }
+
     private static void fixedWithPhotos(String words) {
         TestResident resident = TestResident.of(program);
         TicketNumber number = resident.reports(words);

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.bandeng.support.SampleTown;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.issue.TicketSubjects.Subject;
 import org.bandeng.ticket.search.TicketTimes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +47,8 @@ class ReportTicketsTest {
                 List.of(ticket, ticket), each -> each.category().equals("secret"), SampleTown.DIRECTORY);
 
         assertThat(tickets.possibleCases()).hasSize(cases);
-        assertThat(tickets.repeated()).hasSize(repeated);
+        assertThat(tickets.repeated(Map.of(ticket.number(), new Subject("", 1))))
+                .hasSize(repeated);
         assertThat(tickets.total().opened()).isEqualTo(2);
     }
 }

@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import reactor.core.publisher.Mono;
 
-/** 周报 and 月报: the work report as a printable page and as a Word file. */
+/** 周报, 月报 and 年报: the work report as a printable page and as a Word file. */
 @Controller
 @RequiredArgsConstructor
 class WorkReportController {
@@ -47,7 +47,7 @@ class WorkReportController {
      * @param of any day of the period
      * @param without the numbers of tickets that must not become cases
      */
-    @GetMapping("/inbox/figures/{unit:week|month}")
+    @GetMapping("/inbox/figures/{unit:week|month|year}")
     String page(
             @AuthenticationPrincipal StaffUser user,
             @PathVariable String unit,
@@ -69,7 +69,7 @@ class WorkReportController {
     }
 
     /** A day that cannot be read leads to the page, which says so. */
-    @GetMapping("/inbox/figures/{unit:week|month}.docx")
+    @GetMapping("/inbox/figures/{unit:week|month|year}.docx")
     Mono<ResponseEntity<byte[]>> file(
             @AuthenticationPrincipal StaffUser user,
             @PathVariable String unit,

@@ -47,7 +47,7 @@ public class TicketStatistics {
     private final Sql sql;
     private final Clock clock;
 
-    /** Returns each ticket, the oldest first. For more than a month, let the database count with the other methods. */
+    /** Returns each ticket, the oldest first. For more than a year, let the database count with the other methods. */
     public Flux<TicketTimes> opened(Instant from, Instant until, TicketVisibility visibility) {
         return sql.query(
                 TicketTimes.class,

@@ -35,6 +35,12 @@ public record TicketTimes(
         long rated,
         long satisfied) {
 
+    /** A year's report holds all its tickets at once, and they share a few categories. */
+    public TicketTimes {
+        category = category.intern();
+        title = title.intern();
+    }
+
     /** Returns the elapsed time until acceptance, or null if not accepted yet. */
     public @Nullable Duration untilAccepted() {
         return acceptedAt == null ? null : Duration.between(openedAt, acceptedAt);

@@ -131,7 +131,15 @@ public record PictureScaler(int longestSide, double share) {
             // Strips overlap, so that rounding leaves no white line between them.
             int count = Math.min(rows + step, height - top);
             strip.setSourceRegion(new Rectangle(0, top, width, count));
-            draw(reader.read(0, strip), pen, top, step);
+            BufferedImage decoded = reader.read(0, strip);
+            draw(
+                    decoded.getSubimage(
+                            0, 0, decoded.getWidth(), Math.min(decoded.getHeight(), (count + step - 1) / step)),
+                    pen,
+                    top,
+                    step);
+            // The reader holds on to a strip, so a new one would double the memory.
+            strip.setDestination(decoded);
         }
     }
 

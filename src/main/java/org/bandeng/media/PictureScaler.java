@@ -128,8 +128,7 @@ public record PictureScaler(int longestSide, double share) {
         ImageReadParam strip = reader.getDefaultReadParam();
         strip.setSourceSubsampling(step, step, 0, 0);
         for (int top = 0; top < height; top += rows) {
-            // Strips overlap, so that rounding leaves no white line between them.
-            int count = Math.min(rows + step, height - top);
+            int count = Math.min(rows, height - top);
             strip.setSourceRegion(new Rectangle(0, top, width, count));
             BufferedImage decoded = reader.read(0, strip);
             draw(
@@ -148,15 +147,8 @@ public record PictureScaler(int longestSide, double share) {
         int width = strip.getWidth();
         int rows = Math.max(1, PIXELS_PER_DRAWING / width);
         for (int y = 0; y < strip.getHeight(); y += rows) {
-            int count = Math.min(rows + 1, strip.getHeight() - y);
-            pen.drawImage(
-                    strip.getSubimage(0, y, width, count),
-                    0,
-                    top + y * step,
-                    width * step,
-                    count * step,
-                    Color.WHITE,
-                    null);
+            int count = Math.min(rows, strip.getHeight() - y);
+            pen.drawImage(strip.getSubimage(0, y, width, count), 0, top + y * step, width * step, count * step, null);
         }
     }
 }

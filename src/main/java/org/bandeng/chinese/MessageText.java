@@ -31,10 +31,11 @@ public final class MessageText {
 
     /**
      * Returns the writer's own words in simplified characters, with half-width digits and letters. Quoted messages, placeholders and
-     * emoticon codes are removed, but thumbs become 👍 and 👎. Punctuation, links and e-mail addresses stay.
+     * emoticon codes are removed, but thumbs become 👍 and 👎. Punctuation, links and e-mail addresses stay, except for the pauses in a
+     * dictated telephone number.
      */
     public static String normalize(String written) {
-        String plain = TraditionalCharacters.simplify(toHalfWidth(withoutQuote(written)));
+        String plain = DictatedNumbers.join(TraditionalCharacters.simplify(toHalfWidth(withoutQuote(written))));
         return EmoticonCodes.decode(PLACEHOLDER.matcher(plain).replaceAll("")).strip();
     }
 

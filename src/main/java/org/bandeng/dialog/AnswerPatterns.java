@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import org.bandeng.chinese.ChineseNumerals;
+import org.bandeng.chinese.Fillers;
 import org.bandeng.chinese.TextPattern;
 
 /** Recognises short answers, such as a number or a refusal. {@link YesNo} reads yes and no. */
@@ -98,7 +99,7 @@ public final class AnswerPatterns {
 
     /** Parses 2, 二, 第二个 or 选2. Returns 0 if the text contains anything else. */
     public static int ordinal(String words) {
-        Matcher ordinal = ORDINAL.matcher(normalize(words));
+        Matcher ordinal = ORDINAL.matcher(normalize(Fillers.strip(words)));
         return ordinal.matches() ? ChineseNumerals.parse(ordinal.group(1)) : 0;
     }
 

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.chinese.Clauses;
+import org.bandeng.chinese.Fillers;
 import org.bandeng.chinese.TextPattern;
 
 /** How a text answers a yes-or-no question. This is the only reader of yes and no: the more a wrong yes would cost, the stricter the method. */
@@ -62,7 +63,8 @@ public enum YesNo {
     private static final TextPattern STRESSED = TextPattern.compile("嗯?(.{1,3}?)\\1{0,3}[嘞滴哩噻]?");
 
     /** Reads a text that says yes or no, and at most some polite words beside. */
-    public static YesNo of(String text) {
+    public static YesNo of(String said) {
+        String text = Fillers.strip(said);
         String plain = AnswerPatterns.normalize(text);
         List<String> forms = List.of(plain, AnswerPatterns.withoutParticles(text), unstressed(plain));
         if (forms.stream().anyMatch(YES_WORDS::contains)
@@ -90,16 +92,18 @@ public enum YesNo {
     /** Reads the answer to a script's question, which may be an option's number or in the resident's own words. */
     public static YesNo inOwnWords(String text) {
         String plain = AnswerPatterns.normalize(text);
-        YesNo present = ofPresence(plain);
+        String spoken = AnswerPatterns.normalize(Fillers.strip(text));
+        YesNo present = ofPresence(spoken);
         YesNo bare = present.isAnswer() ? present : of(text);
         if (bare.isAnswer()) {
             return bare;
         }
         int number = AnswerPatterns.ordinal(text);
-        if (number == 2 || NO_IN_OWN_WORDS.occursIn(plain)) {
+        boolean beginsWithNo = isNo(Clauses.of(Fillers.strip(text)).get(0));
+        if (number == 2 || beginsWithNo || NO_IN_OWN_WORDS.occursIn(plain)) {
             return NO;
         }
-        return number == 1 || YES_IN_OWN_WORDS.occursIn(plain) ? YES : OTHER;
+        return number == 1 || YES_IN_OWN_WORDS.occursIn(plain) || YES_IN_OWN_WORDS.occursIn(spoken) ? YES : OTHER;
     }
 
     /** Reads whether a neighbour has reported the same problem. 没人被困 does not answer that. */
@@ -108,7 +112,7 @@ public enum YesNo {
         if (CONTENT.matcher(plain).matches()) {
             return YES;
         }
-        if (ofPresence(plain).isAnswer()) {
+        if (ofPresence(AnswerPatterns.normalize(Fillers.strip(text))).isAnswer()) {
             return OTHER;
         }
         return OWN_TICKET.occursIn(plain) ? NO : inOwnWords(text);
@@ -126,7 +130,8 @@ public enum YesNo {
      *
      * @param list names the confirmation's own words, which count beside {@code yes-words}
      */
-    public static YesNo toConfirmation(String text, String list, NotificationTexts texts) {
+    public static YesNo toConfirmation(String said, String list, NotificationTexts texts) {
+        String text = Fillers.strip(said);
         List<String> clauses = Clauses.itemized(text);
         Predicate<String> exact = clause -> texts.isListed("yes", clause) || texts.isListed(list, clause);
         if (clauses.stream().allMatch(exact) || endsWithOwnWord(text, list, texts)) {
@@ -149,7 +154,8 @@ public enum YesNo {
     }
 
     /** Reads whether somebody is in danger. Only the listed words deny it; 不用 and 不行 do not. */
-    public static YesNo toDanger(String text, NotificationTexts texts) {
+    public static YesNo toDanger(String said, NotificationTexts texts) {
+        String text = Fillers.strip(said);
         List<String> clauses = Clauses.itemized(text);
         if (clauses.stream().allMatch(clause -> texts.isListed("no-danger", clause))) {
             return NO;

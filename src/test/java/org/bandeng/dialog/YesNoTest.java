@@ -25,6 +25,25 @@ class YesNoTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"嗯，是的。, YES", "呃……对, YES", "啊，那个，是的，嗯。, YES", "嗯嗯，对，对, YES", "嗯，不是, NO", "嗯。没有。, NO", "哦，不是的, NO"})
+    void fillersDoNotChangeAnAnswer(String text, YesNo expected) {
+        assertThat(new YesNo[] {
+                    YesNo.of(text),
+                    YesNo.inOwnWords(text),
+                    YesNo.toJoining(text),
+                    YesNo.toDanger(text, TEXTS),
+                    YesNo.toConfirmation(text, "withdraw", TEXTS)
+                })
+                .containsOnly(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"嗯，没有人, NO", "嗯，不对，是西门, NO", "嗯，2, NO", "嗯，就那个灯, YES", "呃，就是那个灯, YES"})
+    void wordsAfterAFillerDecide(String text, YesNo expected) {
+        assertThat(YesNo.inOwnWords(text)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "行行行, YES",
         "可以可以, YES",

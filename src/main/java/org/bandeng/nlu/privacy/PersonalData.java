@@ -24,6 +24,10 @@ public final class PersonalData {
             "(?:(?<![0-9A-Za-z])|(?<=(?i:tel|vx|wx|phone)))(?:(?:\\(?\\+86\\)?|(?:00)?86)[-\\s]?)?1[-\\s.]?[3-9](?:[\\p{Pd}\\s.]{0,2}[0-9]){9}"
                     + "(?:(?![-.]?[0-9])|(?=[-.]1[3-9][0-9]{9}))");
 
+    /** Dictation writes the pauses as punctuation. */
+    private static final TextPattern DICTATED =
+            TextPattern.compile("(?<![0-9])1[3-9][0-9](?:[，,、。 ]{1,2}[0-9]{4}){2}(?![0-9])");
+
     /** A mobile number in Chinese numerals. */
     private static final TextPattern SPOKEN =
             TextPattern.compile("(?<![零〇幺一二两三四五六七八九])[一幺]\\s?[三四五六七八九](?:\\s?[零〇幺一二两三四五六七八九]){9}(?![零〇幺一二两三四五六七八九])");
@@ -99,6 +103,7 @@ public final class PersonalData {
         if (numeralsIn(narrow) >= SHORTEST_NUMBER) {
             add(Kind.IDENTITY, IDENTITY.matcher(narrow), found);
             add(Kind.PHONE, MOBILE.matcher(narrow), found);
+            add(Kind.PHONE, DICTATED.matcher(narrow), found);
             add(Kind.PHONE, SPOKEN.matcher(narrow), found);
             add(Kind.PHONE, LANDLINE.matcher(narrow), found);
         }

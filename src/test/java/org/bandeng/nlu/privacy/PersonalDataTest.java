@@ -59,6 +59,11 @@ class PersonalDataTest {
     }
 
     @Test
+    void aDictatedNumberIsRemoved() {
+        assertThat(PersonalData.remove("找我138，0000，3333")).doesNotContain("0000");
+    }
+
+    @Test
     void aNameIsNotMatchedAcrossALineBreak() {
         assertThat(PersonalData.find("找保安\n我家门坏了")).isEmpty();
     }

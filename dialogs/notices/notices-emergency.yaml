@@ -22,6 +22,7 @@ emergency-night-phone: 值班电话 {phone}。
 emergency-no-consent: 好的，
 # 有警报时用的短说法。
 emergency-where: 在哪里？说楼号单元。
+voice-heard: 您之前的语音听清了：“{text}”。
 voice-received-brief: 语音我还听不懂，已经转给工作人员听。
 # 原有的一单成了急事，居民又说了更细的地点。
 emergency-place: 地点记的是{ticket.place}。

@@ -1,6 +1,7 @@
 package org.bandeng.conversation;
 
 import java.time.Duration;
+import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageIntake.Taken;
 import org.bandeng.conversation.inbound.InboundMessage;
@@ -31,14 +32,24 @@ public class ConversationService {
     private final HeldUpdates heldUpdates;
     private final TurnRepository turns;
     private final TurnAdmission admission;
+    private final PendingTranscripts pendingTranscripts;
+    private final WaitingRecordings recordings = new WaitingRecordings();
 
     /** Processes a message while its sender is locked. It needs only PostgreSQL, and fails if the message could not be stored. */
     public Mono<Reply> process(InboundMessage received) {
+        return process(received, List.of());
+    }
+
+    /** Processes a message behind which others of its sender are known to wait. */
+    public Mono<Reply> process(InboundMessage received, List<InboundMessage> behind) {
         return Mono.defer(() -> {
             InboundMessage message = heldUpdates.recognizeRequest(received);
             Duration waiting = intake.timeLimit(message).plus(planner.timeLimit());
-            return conversations.inTurn(message, waiting, conversation -> intake.take(message, conversation.turn())
-                    .flatMap(taken -> new Turn(taken, conversation).run()));
+            return recordings.track(
+                    message,
+                    laterTexts -> conversations.inTurn(message, waiting, conversation -> intake.take(
+                                    message, conversation.turn(), laterTexts.startWith(behind))
+                            .flatMap(taken -> new Turn(taken, conversation).run())));
         });
     }
 
@@ -85,9 +96,11 @@ public class ConversationService {
             if (taken.tooMany() > 0) {
                 return written.thenReturn(taken.slowDown(context));
             }
+            PendingTranscripts.Recording postponed = taken.postponed();
             return plan(context, first)
                     .singleOptional()
-                    .delayUntil(plan -> written)
+                    .delayUntil(plan ->
+                            postponed == null ? written : written.then(pendingTranscripts.add(postponed, context)))
                     .flatMap(
                             plan -> plan.isPresent() ? handler.carryOut(plan.get(), context) : handler.handle(context));
         }

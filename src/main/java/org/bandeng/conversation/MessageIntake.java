@@ -4,14 +4,20 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.MessageText;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.conversation.command.ConfidentialMessages;
 import org.bandeng.conversation.inbound.InboundMessage;
+import org.bandeng.conversation.inbound.OutageAlarm;
 import org.bandeng.conversation.state.ConversationLock;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.notification.MessagingWindow;
 import org.bandeng.publishing.PublishedDialogs;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -23,14 +29,22 @@ class MessageIntake {
     private final Optional<SpeechToText> speechToText;
     private final PublishedDialogs dialogs;
     private final ConversationProperties properties;
+    private final ResidentRepository residents;
+    private final ConfidentialMessages confidential;
+    private final OutageAlarm alarm;
     private final Clock clock;
 
     /**
      * A message that is ready for its turn.
      *
      * @param tooMany the number of messages over the rate limit, including this one; 0 if it is answered normally
+     * @param postponed the recording that is to be transcribed later; null if there is none
      */
-    record Taken(InboundMessage message, int tooMany) {
+    record Taken(InboundMessage message, int tooMany, PendingTranscripts.@Nullable Recording postponed) {
+
+        Taken(InboundMessage message, int tooMany) {
+            this(message, tooMany, null);
+        }
 
         /** Warns about the rate limit once. Further messages are only stored for staff to read. */
         TurnResult slowDown(MessageContext context) {
@@ -46,9 +60,9 @@ class MessageIntake {
                 : Duration.ZERO;
     }
 
-    Mono<Taken> take(InboundMessage message, ConversationLock.Acquired turn) {
-        Mono<Taken> transcribed =
-                Mono.defer(() -> transcribe(message, turn.state())).map(each -> new Taken(each, 0));
+    /** A transcription is postponed if it fails, or if one of the sender's {@code laterTexts} cannot wait for it. */
+    Mono<Taken> take(InboundMessage message, ConversationLock.Acquired turn, Flux<InboundMessage> laterTexts) {
+        Mono<Taken> transcribed = Mono.defer(() -> transcribe(message, turn.state(), laterTexts));
         int tooMany = turn.pace() - properties.rateLimit();
         if (tooMany <= 0) {
             return transcribed;
@@ -61,15 +75,38 @@ class MessageIntake {
                 .subscribeOn(Schedulers.parallel());
     }
 
-    private Mono<InboundMessage> transcribe(InboundMessage message, StoredConversation state) {
-        if (message.content() instanceof InboundMessage.Content.Voice voice
-                && voice.recognition().isBlank()) {
-            return Mono.justOrEmpty(speechToText)
-                    .flatMap(service -> service.transcribe(message.openId(), voice, state))
-                    .map(words -> message.with(new InboundMessage.Content.Voice(voice.mediaId(), words)))
-                    .defaultIfEmpty(message);
+    private Mono<Taken> transcribe(InboundMessage message, StoredConversation state, Flux<InboundMessage> laterTexts) {
+        if (timeLimit(message).isZero()
+                || !(message.content().forAnalysis() instanceof InboundMessage.Content.Voice voice)) {
+            return Mono.just(new Taken(message, 0));
         }
-        return Mono.just(message);
+        Mono<String> interruption = laterTexts
+                .publishOn(Schedulers.parallel())
+                .filter(text -> isAboutDanger(state) || alarm.isEmergency(text))
+                .concatWith(Mono.never())
+                .next()
+                .then(Mono.error(CancellationException::new));
+        return residents
+                .findByOpenId(message.openId())
+                .flatMap(resident -> confidential.speaksInConfidence(resident.id(), state))
+                .defaultIfEmpty(false)
+                .flatMap(secret -> interruption
+                        .or(speechToText.orElseThrow().transcribe(voice, secret))
+                        .map(words ->
+                                new Taken(message.with(new InboundMessage.Content.Voice(voice.mediaId(), words)), 0))
+                        .onErrorReturn(new Taken(message, 0, new PendingTranscripts.Recording(voice, secret))))
+                .defaultIfEmpty(new Taken(message, 0));
+    }
+
+    /** The place of a fire, or a yes to the question about danger, says nothing of danger itself. */
+    private boolean isAboutDanger(StoredConversation state) {
+        return hasAlarm(state) || LateWords.dangerQuestion(state).isPresent();
+    }
+
+    private boolean hasAlarm(StoredConversation state) {
+        return state.isInEmergency(clock.instant())
+                || state.dialogState().stack().stream()
+                        .anyMatch(frame -> frame.answers().containsKey("alarm"));
     }
 
     /** Emergencies are exempt. */
@@ -78,9 +115,7 @@ class MessageIntake {
                 ? MessageText.normalize(text.text())
                 : "";
         return message.interaction() != MessagingWindow.NONE
-                && !state.isInEmergency(clock.instant())
-                && state.dialogState().stack().stream()
-                        .noneMatch(frame -> frame.answers().containsKey("alarm"))
+                && !hasAlarm(state)
                 && dialogs.release().understanding().detectEmergency(words, 0).isEmpty();
     }
 }

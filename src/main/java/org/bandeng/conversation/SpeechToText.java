@@ -1,9 +1,7 @@
 package org.bandeng.conversation;
 
 import java.time.Duration;
-import org.bandeng.community.OpenId;
 import org.bandeng.conversation.inbound.InboundMessage;
-import org.bandeng.conversation.state.StoredConversation;
 import reactor.core.publisher.Mono;
 
 /** The port that transcribes voice messages which arrive without text. It has a bean only if a service is configured. */
@@ -12,10 +10,16 @@ public interface SpeechToText {
     /**
      * Transcribes a voice message. Must not be called in a transaction.
      *
-     * @param state the conversation before this message; empty while Redis is down
-     * @return empty if nothing was recognized or the message must not be sent; never an error
+     * @param confidential whether the message may be confidential
+     * @return empty if nothing was recognized or the message must not be sent; an error if a later attempt may succeed
      */
-    Mono<String> transcribe(OpenId sender, InboundMessage.Content.Voice voice, StoredConversation state);
+    Mono<String> transcribe(InboundMessage.Content.Voice voice, boolean confidential);
+
+    /** Like {@link #transcribe}, for a message that nobody waits for. It gets twice the time, and its failure affects no other message. */
+    Mono<String> transcribeAgain(InboundMessage.Content.Voice voice, boolean confidential);
+
+    /** Returns whether a service is set up, and is not being skipped after a failure. */
+    boolean isAvailable();
 
     /** Returns the longest time that {@link #transcribe} takes. */
     Duration timeLimit();

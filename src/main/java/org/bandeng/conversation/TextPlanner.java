@@ -5,6 +5,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bandeng.conversation.answer.AnswerLookup;
 import org.bandeng.conversation.command.FeatureCommands;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
@@ -87,6 +88,12 @@ public record TextPlanner(
                         context.read(words, ""),
                         List.of(),
                         false));
+    }
+
+    /** Plans the turn for words that were said before the open questions were asked. */
+    Mono<Plan> planApart(MessageContext context, LateWords words) {
+        return new TextPlanner(situations.andThen(loaded -> loaded.map(words::apartFrom)), features, review, answers)
+                .plan(context.with(StoredConversation.EMPTY), words.text(), "", false);
     }
 
     private Mono<Plan> plan(

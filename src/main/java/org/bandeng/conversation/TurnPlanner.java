@@ -56,6 +56,10 @@ class TurnPlanner {
         return planner.planForwarded(context, words);
     }
 
+    Mono<Plan> planApart(MessageContext context, LateWords words) {
+        return planner.planApart(context, words);
+    }
+
     /** Returns how long planning may wait for an outside interpreter. */
     Duration timeLimit() {
         return outside == null ? Duration.ZERO : outside.timeLimit();

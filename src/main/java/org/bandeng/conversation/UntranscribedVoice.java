@@ -52,12 +52,16 @@ public class UntranscribedVoice {
         return reply.delayUntil(result -> residents.handOver(context.sender()).then(alertStaff(context)));
     }
 
-    /** The menu of an earlier voice message is replaced, because it is no question of a report. */
-    private Mono<TurnResult> askForText(MessageContext given) {
+    /** Drops the menu of an earlier voice message, because it is no question of a report. */
+    static MessageContext withoutMenu(MessageContext given) {
         DialogFrame top = given.dialogState().top();
         boolean menu = top != null
                 && given.release().scripts().of(top).filter(Script::isFallback).isPresent();
-        MessageContext context = menu ? given.with(given.before().withoutTop()) : given;
+        return menu ? given.with(given.before().withoutTop()) : given;
+    }
+
+    private Mono<TurnResult> askForText(MessageContext given) {
+        MessageContext context = withoutMenu(given);
         return dialogs.runTurn(
                 context, Input.Event.of("voice", Map.of("inside", String.valueOf(context.isInDialog()))));
     }

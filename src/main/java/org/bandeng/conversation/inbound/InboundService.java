@@ -1,6 +1,7 @@
 package org.bandeng.conversation.inbound;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
@@ -59,7 +60,7 @@ public class InboundService {
         // Whichever comes first answers the call: the result or the timeout.
         AtomicBoolean answered = new AtomicBoolean();
         Mono<Reply> work = admission
-                .inPlace(process(message))
+                .inPlace(process(message, List.of()))
                 .flatMap(reply -> answered.compareAndSet(false, true)
                         ? Mono.just(reply)
                         : push(reply, message).then(later.markProcessed()).thenReturn(reply))
@@ -81,14 +82,19 @@ public class InboundService {
 
     /** Processes a message that was kept, and pushes the reply. Fails if the message must be kept longer. */
     public Mono<Void> resume(InboundMessage message) {
-        return Mono.defer(() -> process(message))
+        return resume(message, List.of());
+    }
+
+    /** Resumes a message. A recording gives way to an emergency among its sender's messages that are kept {@code behind} it. */
+    public Mono<Void> resume(InboundMessage message, List<InboundMessage> behind) {
+        return Mono.defer(() -> process(message, behind))
                 .flatMap(reply -> push(reply, message))
                 .doOnSuccess(done -> admission.caughtUp(message));
     }
 
-    private Mono<Reply> process(InboundMessage message) {
+    private Mono<Reply> process(InboundMessage message, List<InboundMessage> behind) {
         return conversation
-                .process(message)
+                .process(message, behind)
                 .timed()
                 .doOnNext(reply -> metrics.recordSuccess(reply.elapsedSinceSubscription()))
                 .doOnError(problem -> metrics.recordFailure())

@@ -90,6 +90,11 @@ class SpeechService implements ConfigurableService {
 
     /** Never fails. A recording without words is a success with an empty text. */
     Mono<CallResult> recognize(Audio audio, String hints, Duration limit) {
+        return recognize(audio, hints, limit, true);
+    }
+
+    /** Without {@code mayRest}, a timeout does not make later messages skip the service. */
+    Mono<CallResult> recognize(Audio audio, String hints, Duration limit, boolean mayRest) {
         return calls.record(
                 this,
                 Mono.justOrEmpty(recognizer())
@@ -98,7 +103,7 @@ class SpeechService implements ConfigurableService {
                         .timeout(limit)
                         .doOnNext(result -> restsUntil = Instant.MIN)
                         .doOnError(
-                                SpeechService::isDown,
+                                problem -> mayRest && isDown(problem),
                                 problem -> restsUntil =
                                         clock.instant().plus(properties().rest())));
     }

@@ -1,16 +1,13 @@
 package org.bandeng.media.speech;
 
+import java.io.IOException;
 import java.time.Duration;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.chinese.SpokenText;
-import org.bandeng.community.OpenId;
 import org.bandeng.community.PlaceRepository;
-import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.SpeechToText;
-import org.bandeng.conversation.command.ConfidentialMessages;
 import org.bandeng.conversation.inbound.InboundMessage.Content.Voice;
-import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.data.outside.CallResult;
 import org.bandeng.media.MediaSource;
 import org.bandeng.media.speech.SpeechRecognizer.Audio;
@@ -28,8 +25,6 @@ class VoiceTranscriber implements SpeechToText {
 
     private final SpeechService service;
     private final MediaSource media;
-    private final ResidentRepository residents;
-    private final ConfidentialMessages confidential;
     private final PlaceRepository places;
 
     /** What is sent to the service. */
@@ -41,31 +36,35 @@ class VoiceTranscriber implements SpeechToText {
     }
 
     @Override
-    public Mono<String> transcribe(OpenId sender, Voice voice, StoredConversation state) {
-        if (!service.isConfigured()) {
-            return Mono.empty();
-        }
-        return mayBeSent(sender, state)
-                .filter(allowed -> allowed && service.isAvailable())
-                .flatMap(allowed -> download(voice))
-                .zipWhen(audio -> hints(), Request::new)
-                .timeout(timeLimit())
-                .elapsed()
-                .flatMap(timed -> recognize(timed.getT2(), timeLimit().minusMillis(timed.getT1())))
-                .onErrorResume(problem -> {
-                    log.warn("A voice message could not be sent to the speech service", problem);
-                    return Mono.empty();
-                });
+    public boolean isAvailable() {
+        return service.isConfigured() && service.isAvailable();
     }
 
-    private Mono<Boolean> mayBeSent(OpenId sender, StoredConversation state) {
-        return service.properties().sameServer()
-                ? Mono.just(true)
-                : residents
-                        .findByOpenId(sender)
-                        .flatMap(resident -> confidential.speaksInConfidence(resident.id(), state))
-                        .map(secret -> !secret)
-                        .defaultIfEmpty(true);
+    @Override
+    public Mono<String> transcribe(Voice voice, boolean confidential) {
+        return attempt(voice, confidential, true);
+    }
+
+    @Override
+    public Mono<String> transcribeAgain(Voice voice, boolean confidential) {
+        return attempt(voice, confidential, false);
+    }
+
+    private Mono<String> attempt(Voice voice, boolean confidential, boolean first) {
+        if (!service.isConfigured() || (confidential && !service.properties().sameServer())) {
+            return Mono.empty();
+        }
+        if (!service.isAvailable()) {
+            return Mono.error(new IOException("The speech service is skipped after a failure"));
+        }
+        Duration limit = timeLimit().multipliedBy(first ? 1 : 2);
+        return download(voice)
+                .zipWhen(audio -> hints(), Request::new)
+                .timeout(limit)
+                .doOnError(problem -> log.warn("A voice message could not be sent to the speech service", problem))
+                .onErrorComplete(MediaSource.GoneException.class)
+                .elapsed()
+                .flatMap(timed -> recognize(timed.getT2(), limit.minusMillis(timed.getT1()), first));
     }
 
     /** Models are trained on 16 kHz, so that copy is preferred. */
@@ -89,9 +88,12 @@ class VoiceTranscriber implements SpeechToText {
         return places.directory().map(directory -> PlaceHints.of(directory, service.hintLength()));
     }
 
-    private Mono<String> recognize(Request request, Duration left) {
-        return service.recognize(request.audio, request.hints, left)
-                .filter(CallResult::isSuccess)
+    private Mono<String> recognize(Request request, Duration left, boolean first) {
+        return service.recognize(request.audio, request.hints, left, first)
+                .filter(result -> !result.equals(CallResult.OVER_BUDGET))
+                .flatMap(result -> result.isSuccess()
+                        ? Mono.just(result)
+                        : Mono.error(new IOException("The speech service failed: " + result.problem())))
                 .map(result -> PlaceHints.isEcho(request.hints, result.text()) ? "" : SpokenText.asTyped(result.text()))
                 .flatMap(words -> words.isEmpty()
                         ? Mono.fromRunnable(() -> log.info("The speech service heard no words in a voice message"))

@@ -98,7 +98,7 @@ class KeptCallRecovery {
         return senders.takeWhile(ofSender -> !closing)
                 .flatMap(
                         ofSender -> Flux.fromIterable(ofSender)
-                                .concatMap(this::reprocess)
+                                .concatMap(kept -> reprocess(kept, ofSender))
                                 .onErrorResume(problem -> {
                                     log.warn("A kept message failed again and stays kept", problem);
                                     return Mono.empty();
@@ -125,8 +125,13 @@ class KeptCallRecovery {
                         .then(Mono.empty()));
     }
 
-    private Mono<Void> reprocess(Kept kept) {
-        return inbound.resume(kept.message)
+    private Mono<Void> reprocess(Kept kept, List<Kept> ofSender) {
+        List<InboundMessage> behind = ofSender.stream()
+                .skip(ofSender.indexOf(kept) + 1L)
+                .map(Kept::message)
+                .filter(later -> later.content() instanceof InboundMessage.Content.Text)
+                .toList();
+        return inbound.resume(kept.message, behind)
                 .onErrorResume(problem -> failures.merge(kept.key, 1, Integer::sum) < MAX_ATTEMPTS
                         ? Mono.error(problem)
                         : inbound.giveUp(kept.message))

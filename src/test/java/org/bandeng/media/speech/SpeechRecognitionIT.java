@@ -1,40 +1,28 @@
 package org.bandeng.media.speech;
 
-import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
-import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.ok;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.status;
-import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.bandeng.media.speech.FakeSpeechService.qwen;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import java.time.DayOfWeek;
-import java.time.Duration;
 import java.time.LocalTime;
-import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
-import org.bandeng.community.LinkCodes;
+import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
-import org.bandeng.community.StaffMember;
-import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.state.ConversationLock;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
-import org.bandeng.support.ConfidentialScript;
 import org.bandeng.support.ConsoleCapture;
-import org.bandeng.support.FakeWeChat;
-import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
 import org.bandeng.support.Tags;
-import org.bandeng.support.TestEnvironment;
-import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.topic.NegotiationService;
@@ -42,71 +30,19 @@ import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicNotifications;
 import org.bandeng.visit.Recipient;
 import org.bandeng.visit.VisitService;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An office has configured Qwen's speech recognition. */
 @ExtendWith(ConsoleCapture.class)
 @Isolated("Replies must be ready in four seconds, and race with delayed transcripts")
 @Tag(Tags.SLOW)
-class SpeechRecognitionIT {
-
-    private static final FakeSpeechService SERVICE = new FakeSpeechService();
-    private static final String NARROW = "#!AMR\n8 kHz";
-    private static final String WIDE = "#!AMR-WB\n16 kHz";
-    private static final String LAMP = "3号楼2单元楼道灯坏了。";
-    private static final String NUMBERS = "马上打 119、110 或 120";
-    private static final String ROBOT = "/robot/speech";
-
-    /** Ends before the recovery of abandoned messages could make up for a lost reply. */
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
-
-    private static TestProgram program;
-    private static ConfidentialScript noise;
-
-    private final FakeWeChat weChat = TestEnvironment.weChat();
-    private final TestResident auntLi = TestResident.of(program);
-
-    @BeforeAll
-    static void start() {
-        program = TestProgram.start(
-                PreparedData.directory(),
-                TestEnvironment.arguments(
-                        "--bandeng.wechat.compatible=true",
-                        "--bandeng.wechat.reply-within=4s",
-                        "--bandeng.robot.url=" + TestEnvironment.weChat().address() + ROBOT + "?key=K",
-                        "--bandeng.speech.provider=qwen",
-                        "--bandeng.speech.api-key=sk-of-the-office",
-                        "--bandeng.speech.url=" + SERVICE.url()));
-        noise = new ConfidentialScript(program);
-    }
-
-    @AfterAll
-    static void stop() {
-        noise.close();
-        program.close();
-        SERVICE.close();
-    }
-
-    @BeforeEach
-    void everythingWorks() {
-        weChat.works();
-        weChat.answers(ROBOT, 0, "ok");
-        weChatHas("narrow", ok(NARROW).withHeader("Content-Type", "audio/amr"));
-        weChatHas("wide", ok(WIDE).withHeader("Content-Type", "audio/amr"));
-        program.rows("delete from outside_service_day returning day");
-        SERVICE.answers(qwen(""));
-        // A successful test ends the rest after an earlier failure.
-        assertThat(program.bean(SpeechService.class).test().block().isSuccess()).isTrue();
-        SERVICE.answers(qwen(LAMP));
-    }
+class SpeechRecognitionIT extends SpeechFixture {
 
     @Test
     void aSpokenReportOpensATicket() {
@@ -155,7 +91,13 @@ class SpeechRecognitionIT {
 
     static Stream<ResponseDefinitionBuilder> failures() {
         return Stream.of(
-                qwen(""), status(429), status(401), status(500), okJson("{\"choices\": 孙女的电话"), ok("<html>孙女</html>"));
+                qwen(""),
+                qwen("字幕由Amara.org社区提供"),
+                status(429),
+                status(401),
+                status(500),
+                okJson("{\"choices\": 孙女的电话"),
+                ok("<html>孙女</html>"));
     }
 
     @ParameterizedTest(name = "{index}")
@@ -185,8 +127,52 @@ class SpeechRecognitionIT {
 
         weChat.awaitPush(auntLi.openId(), NUMBERS);
         assertThat(program.value("select last_error from outside_service_day")).isEqualTo("timeout");
-        assertThat(speaks(TestResident.of(program))).contains(NUMBERS);
+        TestResident neighbour = TestResident.of(program);
+        assertThat(speaks(neighbour)).contains(NUMBERS);
         assertThat(SERVICE.requests()).hasSize(1);
+
+        SERVICE.answers(qwen("2号楼3单元着火了。"));
+        program.bean(SpeechService.class).test().block();
+        transcribesLate();
+
+        assertThat(List.of(auntLi, neighbour))
+                .allSatisfy(each -> assertThat(urgencies(each)).containsExactly(true));
+    }
+
+    @Test
+    void lateRecordingsMakeOneReport() {
+        speaksUnheard();
+        speaksUnheard();
+
+        SERVICE.answers(qwen("楼道灯坏了。"), qwen("2号楼2单元。"));
+        transcribesLate();
+
+        weChat.awaitPush(auntLi.openId(), "语音听清了：“楼道灯坏了”");
+        assertThat(urgencies(auntLi)).containsExactly(false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1号楼2单元, 嗯，是的, 1",
+        "4号楼1单元, 5号楼1单元停水了, 2",
+        "1号楼3单元, 1号楼3单元楼道灯不亮, 1",
+        "3号楼1单元, 6号楼1单元着火了, 2",
+        "5号楼3单元, 6号楼门口垃圾没人清, 2"
+    })
+    void lateWordsAnswerNoNewerQuestion(String place, String heard, int tickets) {
+        speaksUnheard();
+        auntLi.reports(place + "楼道灯坏了");
+        program.bean(ResidentRepository.class)
+                .handBack(new ResidentId(id(auntLi)))
+                .block();
+        auntLi.says("不用修了");
+
+        SERVICE.answers(qwen(heard));
+        transcribesLate();
+
+        assertThat(urgencies(auntLi)).hasSize(tickets);
+        assertThat(program.value("select content from message where kind = 'voice' and resident_id = " + id(auntLi)))
+                .isEqualTo(heard);
     }
 
     @Test
@@ -235,17 +221,31 @@ class SpeechRecognitionIT {
     }
 
     @Test
-    void anEmergencyBehindASlowTranscriptAlertsTheGroupAtOnce() {
-        SERVICE.answers(qwen(LAMP).withFixedDelay(12_000));
+    void aTypedEmergencyOvertakesARecording() {
+        SERVICE.answers(qwen(LAMP).withFixedDelay(12_000), qwen("6号楼3单元楼道灯坏了"));
         var slow = auntLi.postsSoon(voice(auntLi));
         await().atMost(PATIENCE).until(() -> SERVICE.requests().size() == 1);
 
         assertThat(auntLi.says("7号楼4单元着火了")).contains("119");
+        assertThat(urgencies(auntLi)).containsExactly(true);
         assertThat(slow.join().statusCode()).isEqualTo(200);
 
+        transcribesLate();
+        assertThat(urgencies(auntLi)).containsExactly(true, false);
+    }
+
+    @Test
+    void anEmergencyBehindAnotherInstanceAlertsTheGroupAtOnce() {
+        ConversationLock lock = program.bean(ConversationLock.class);
+        var elsewhere = (ConversationLock.Acquired)
+                lock.acquire(new OpenId(auntLi.openId()), "voice").block();
+
+        assertThat(auntLi.says("7号楼3单元着火了")).contains("119");
+
         await().untilAsserted(() -> assertThat(weChat.postsTo(ROBOT))
-                .anyMatch(alert -> alert.getBodyAsString().contains("还没登记，请马上去看：7号楼4单元着火了")));
-        await().atMost(PATIENCE).until(() -> replies(auntLi).size() == 2);
+                .anyMatch(alert -> alert.getBodyAsString().contains("还没登记，请马上去看：7号楼3单元着火了")));
+        lock.release(elsewhere).block();
+        await().atMost(PATIENCE).until(() -> replies(auntLi).size() == 1);
     }
 
     @Test
@@ -320,62 +320,5 @@ class SpeechRecognitionIT {
 
         assertThat(speaks(phone)).contains(NUMBERS);
         assertThat(SERVICE.requests()).isEmpty();
-    }
-
-    private static StaffId addColleague() {
-        return program.bean(StaffRepository.class)
-                .add("zheng" + System.nanoTime(), "郑红", StaffMember.Role.DISPATCHER, "{noop}never-used")
-                .block()
-                .id();
-    }
-
-    private static TestResident phoneOf(StaffId id) {
-        TestResident phone = TestResident.of(program);
-        phone.says("绑定 " + program.bean(LinkCodes.class).issue(id).block());
-        return phone;
-    }
-
-    private void weChatHas(String mediaId, ResponseDefinitionBuilder answer) {
-        weChat.on(get(urlPathEqualTo("/cgi-bin/media/get"))
-                .withQueryParam("media_id", equalTo(mediaId))
-                .willReturn(answer));
-    }
-
-    private static String speaks(TestResident resident, String heard) {
-        SERVICE.answers(qwen(heard));
-        return speaks(resident);
-    }
-
-    /** Returns the reply, whether it was passive or pushed. */
-    private static String speaks(TestResident resident) {
-        resident.posts(voice(resident));
-        return (String)
-                await().atMost(PATIENCE).until(() -> program.value("""
-                select max(reply.content) from message reply join message voice on voice.id = reply.reply_to
-                    join resident r on r.id = voice.resident_id
-                where voice.kind = 'voice' and open_id = '%s'""".formatted(resident.openId())), Objects::nonNull);
-    }
-
-    private static String voice(TestResident resident) {
-        return resident.message(
-                "voice",
-                "<MediaId>narrow</MediaId><Format>amr</Format><MediaId16K>wide</MediaId16K><MsgId>%d</MsgId>"
-                        .formatted(TestResident.nextMsgId()));
-    }
-
-    private static List<String> replies(TestResident resident) {
-        return program.rows("""
-                select content from message m join resident r on r.id = m.resident_id
-                where reply_to is not null and open_id = '%s' order by m.id""".formatted(resident.openId())).stream()
-                .map(row -> (String) row.get("content"))
-                .toList();
-    }
-
-    private static long id(TestResident resident) {
-        return (long) program.value("select id from resident where open_id = '" + resident.openId() + "'");
-    }
-
-    private static String base64(String recording) {
-        return Base64.getEncoder().encodeToString(recording.getBytes(UTF_8));
     }
 }

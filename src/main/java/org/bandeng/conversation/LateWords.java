@@ -76,10 +76,9 @@ record LateWords(String text, boolean alarming) {
                         .anyMatch(start -> start.startsReport(plan.situation()) && !repeats(start, open));
     }
 
-    /** The sender was asked to type the report, so words without a place add nothing to an open one of their kind. */
+    /** The sender was asked to type the report, so an unfinished one of the same kind is taken to be this one. */
     private static boolean repeats(DialogCommand.Start start, ConversationState open) {
-        return start.request().place().places().isEmpty()
-                && open.stack().stream().anyMatch(frame -> frame.dialog().equals(start.script()));
+        return open.stack().stream().anyMatch(frame -> frame.dialog().equals(start.script()));
     }
 
     private static boolean isEnglish(Plan plan, EnglishCommand.Kind kind) {

@@ -140,6 +140,18 @@ class SpeechRecognitionIT extends SpeechFixture {
     }
 
     @Test
+    void aReportFromTheMenuIsNotDoubled() {
+        speaksUnheard();
+        auntLi.says("1");
+
+        SERVICE.answers(qwen("西门路灯坏了"));
+        transcribesLate();
+        auntLi.says("西门");
+
+        assertThat(urgencies(auntLi)).hasSize(1);
+    }
+
+    @Test
     void lateRecordingsMakeOneReport() {
         speaksUnheard();
         speaksUnheard();

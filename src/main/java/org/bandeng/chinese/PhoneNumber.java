@@ -45,12 +45,19 @@ public record PhoneNumber(String number, String extension) {
     private static final Pattern COUNTRY_CODE =
             Pattern.compile("^[(\\s]*(?:\\+|00)\\s?86|^86(?=[-\\s]?1[3-9](?:[-.\\s]?[0-9]){9})");
 
-    /** Reads a field that consists of telephone numbers. The list is empty if it holds anything else. */
+    private static final String SAME_ON_WECHAT = "微信同号|同微信号?";
+
+    /** Words in brackets. With digits they may be an area code, an extension or another number. */
+    private static final Pattern REMARK =
+            Pattern.compile("[(（\\[【](?!分[机機]|[转轉]|[内內][线線])\\p{L}[\\p{L} ,，、/]{0,20}[)）\\]】]|" + SAME_ON_WECHAT);
+
+    /** Reads a field that consists of telephone numbers and remarks on them. The list is empty if it holds anything else. */
     public static List<PhoneNumber> allIn(String field) {
         if (field.length() > MAX_FIELD_LENGTH) {
             return List.of();
         }
-        String whole = ZERO_FRACTION.matcher(TypedNumber.narrow(field)).replaceAll("");
+        String whole =
+                ZERO_FRACTION.matcher(withoutRemarks(TypedNumber.narrow(field))).replaceAll("");
         String text = AFTER_PAUSE.matcher(whole).replaceFirst("#$1");
         List<PhoneNumber> numbers = new ArrayList<>();
         for (String part : SEPARATOR.split(EXTENSION.matcher(text).replaceAll("#$1、"), -1)) {
@@ -63,6 +70,16 @@ public record PhoneNumber(String number, String extension) {
         return numbers.stream().distinct().toList();
     }
 
+    /** Replaces remarks such as （微信同号） by a space. */
+    public static String withoutRemarks(String field) {
+        return REMARK.matcher(field).replaceAll(" ");
+    }
+
+    /** Whether a field has a remark that a caller should know: 13955550211（女儿）. */
+    public static boolean hasRemark(String field) {
+        return REMARK.matcher(field.replaceAll(SAME_ON_WECHAT, "")).find();
+    }
+
     /**
      * Whether a field has digits after a mobile number without calling them an extension. In 13955550112-2 they may be a count
      * or a room, and whoever reads a file cannot ask.
@@ -72,10 +89,10 @@ public record PhoneNumber(String number, String extension) {
                 && !EXTENSION.matcher(TypedNumber.narrow(field)).find();
     }
 
-    /** Returns a field as it is stored and shown. A text that is no list of numbers stays as it is. */
+    /** Returns a field as it is stored and shown. A text that is no list of numbers, or has a remark, stays as it is. */
     public static String normalize(String field) {
         List<PhoneNumber> numbers = allIn(field);
-        return numbers.isEmpty() ? field.strip() : join(numbers);
+        return numbers.isEmpty() || hasRemark(field) ? field.strip() : join(numbers);
     }
 
     /** Returns the link that dials the first number of a field, or a short number such as 96156. */

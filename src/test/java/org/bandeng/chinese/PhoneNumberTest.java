@@ -30,6 +30,10 @@ class PhoneNumberTest {
                 "0086-13812345678",
                 "8613812345678",
                 "13812345678.0",
+                "13812345678（微信同号）",
+                "13812345678 微信同号",
+                "【本人】138 1234 5678",
+                "13812345678(女儿，晚上打)",
                 "Tel: 13812345678",
                 "（＋８６）１３８　１２３４　５６７８"
             })
@@ -100,6 +104,12 @@ class PhoneNumberTest {
     })
     void aSentenceMayGoOnWithAnExtension(String number, String rest, String stored) {
         assertThat(PhoneNumber.withExtension(number, rest)).isEqualTo(stored);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"13955550211（微信同号）, 13955550211", "13955550211（女儿）, 13955550211（女儿）"})
+    void onlyARemarkForTheCallerIsStored(String typed, String stored) {
+        assertThat(PhoneNumber.normalize(typed)).isEqualTo(stored);
     }
 
     @Test

@@ -25,7 +25,7 @@ final class PersonNames {
 
     private static final int MAX_LENGTH = 20;
     private static final Pattern PADDING = Pattern.compile("(?<=\\p{IsHan}) | (?=\\p{IsHan})");
-    private static final Pattern PHONE = Pattern.compile("[(（:：]?[0-9][-0-9]{6,14}[)）]?");
+    private static final Pattern PHONE = Pattern.compile("[(（:：]?[0-9][-0-9]{6,14}(?: ?[(（][^()（）]*[)）])?[)）]?");
     private static final Pattern SPACED_NAMES = Pattern.compile("\\p{IsHan}{2,4}(?: \\p{IsHan}{2,4}){1,20}");
     private static final Pattern VACANT = Pattern.compile("[(（]?(?:待定|待补|待招|空缺|暂缺|空岗|缺)[)）]?");
 

@@ -53,4 +53,9 @@ class OccupantTest {
         assertThat(Vehicles.platesIn(field, () -> reported.set(true))).hasToString(plates);
         assertThat(reported.get()).isEqualTo(unreadable);
     }
+
+    @Test
+    void aNumberMayHaveARemark() {
+        assertThat(Occupant.of("王芳", "13955550211（微信同号）", "").phones()).containsExactly("13955550211");
+    }
 }

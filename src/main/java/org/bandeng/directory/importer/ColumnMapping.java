@@ -260,6 +260,7 @@ final class ColumnMapping {
         List<Column> areas = unreadAreas();
         table.columns().stream()
                 .filter(column -> !chosen.contains(column) && !fields.containsKey(column) && !areas.contains(column))
+                .filter(column -> !mayBeStudies(column))
                 .filter(column ->
                         DEPARTMENT.matcher(ColumnNames.plain(column.header())).find())
                 .filter(column -> sample(column).stream()
@@ -269,6 +270,15 @@ final class ColumnMapping {
         if (!has(Field.ROLE)) {
             columnsOf(Field.DEPARTMENT).stream().findFirst().ifPresent(column -> fields.put(column, Field.ROLE));
         }
+    }
+
+    /** 专业 may be what somebody studied, so it is not read beside a department. */
+    private boolean mayBeStudies(Column column) {
+        return ColumnNames.plain(column.header()).matches(".*专业(?:名称)?")
+                && table.columns().stream()
+                        .anyMatch(other -> !other.equals(column)
+                                && ColumnNames.plain(other.header()).matches(".*(?:部门|班组|科室).*")
+                                && table.hasValues(other));
     }
 
     /** Beside people's titles, 责任单位 and 物业公司 name their employer too. */

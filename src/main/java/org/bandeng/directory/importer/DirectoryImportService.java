@@ -270,7 +270,7 @@ public class DirectoryImportService {
     }
 
     /**
-     * Gives a person an area role and keeps their other roles.
+     * Gives a person an area role and keeps their other roles. The name of somebody who has left means a new person.
      *
      * @param code distinguishes people with the same name; if empty, the name is used
      * @param scope the full name of a place or grid; empty for the whole community
@@ -285,7 +285,9 @@ public class DirectoryImportService {
                 .concatWithValues(added)
                 .collectList()
                 .map(own -> new NamedFile("people.csv", new DirectoryRows(List.of(), own).peopleCsv()))
-                .flatMap(this::importTyped);
+                .delayUntil(file -> writer.lock().then(writer.releaseCodes(Set.of(added.code()))))
+                .flatMap(this::importTyped)
+                .as(transaction::transactional);
     }
 
     /** Exports all places and people as CSV files for editing in a spreadsheet. */

@@ -26,6 +26,7 @@ public record DirectoryQuestion(
     static final String ONE_NAME = "one-name";
     static final String SEVERAL = "several";
     static final String NEW_PERSON = "new-person";
+    static final String NEWCOMER = "newcomer";
 
     public DirectoryQuestion {
         options = List.copyOf(options);

@@ -76,7 +76,7 @@ final class DirectoryReader {
         return read(files, Set.of());
     }
 
-    /** @param formerStaff the codes of people who have left; their rows are left out */
+    /** @param formerStaff the codes of people who have left; the user is asked about their rows */
     Result read(List<NamedFile> files, Set<String> formerStaff) {
         try {
             return readAll(files, formerStaff);
@@ -96,10 +96,14 @@ final class DirectoryReader {
     private Result readAll(List<NamedFile> files, Set<String> formerStaff) {
         PlacesReader places = new PlacesReader(known, stored.places());
         List<Consumer<PeopleReader>> afterPlaces = new ArrayList<>();
+        // A telephone list or a rota adds to the staff sheet, whichever comes first.
+        List<DirectoryTable> withoutAreas = new ArrayList<>();
         for (NamedFile file : files) {
             for (DirectoryTable table : tablesOf(file)) {
                 budget.take(table.estimateBytes());
-                if (table.mapping().listsPeople()) {
+                if (!ScopeReader.namesAreas(table)) {
+                    withoutAreas.add(table);
+                } else if (table.mapping().listsPeople()) {
                     afterPlaces.add(people -> people.read(table));
                 } else {
                     Map<DirectoryRow, List<Node>> placesByRow = places.read(table);
@@ -115,6 +119,7 @@ final class DirectoryReader {
                 roles,
                 !offline || !known.compounds().isEmpty());
         afterPlaces.forEach(step -> step.accept(people));
+        withoutAreas.forEach(people::read);
         DirectoryRows rows = new DirectoryRows(people.withGrids(places.rows(), stored), people.rows());
         budget.take(IMPORTED_ROW_BYTES * (rows.places().size() + rows.people().size()));
         return new Result(rows, findings.toReading());

@@ -2,6 +2,7 @@ package org.bandeng.directory.importer;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bandeng.directory.importer.ColumnMapping.Dialect;
 import org.bandeng.directory.importer.DirectoryMistake.Kind;
@@ -122,6 +123,15 @@ final class DirectoryRow {
                 && askIfAbove(field, DirectoryQuestion.EMPTY, DirectoryQuestion.EMPTY)
                         .equals(DirectoryQuestion.ABOVE);
         return continued ? above(field) : cell(field);
+    }
+
+    /** Returns a required cell; empty if its row is left out or waits for an answer. */
+    Optional<String> cellOrAbove(Field field) {
+        if (!cell(field).isEmpty() || is(Dialect.EXPORT) || above(field).isEmpty()) {
+            return Optional.of(cell(field));
+        }
+        return Optional.of(above(field)).filter(text -> askIfAbove(field, "", DirectoryQuestion.LEAVE_OUT)
+                .equals(DirectoryQuestion.ABOVE));
     }
 
     /** Returns the answer; empty while there is none. */

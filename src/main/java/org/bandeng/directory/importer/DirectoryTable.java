@@ -17,7 +17,6 @@ import org.bandeng.directory.importer.ColumnMapping.Dialect;
 import org.bandeng.directory.importer.DirectoryMistake.Kind;
 import org.bandeng.directory.importer.Findings.Options;
 import org.bandeng.spreadsheet.CellText;
-import org.bandeng.spreadsheet.ColumnNames;
 import org.bandeng.spreadsheet.Sheet;
 import org.bandeng.spreadsheet.Table;
 import org.bandeng.spreadsheet.Table.Column;
@@ -32,8 +31,6 @@ final class DirectoryTable {
 
     private static final Set<String> NOTHING =
             Set.of("无", "暂无", "/", "\\", "-", "--", "—", "——", "－", "／", "n/a", "N/A");
-    private static final Set<String> ON_DUTY = Set.of("√", "✓", "✔", "是", "值", "班", "值班", "上班", "●", "○");
-    private static final Set<String> OFF_DUTY = Set.of("休", "休息", "×", "x", "X", "否");
 
     /** What a row takes with its place or role, and a cell that is read with what may be said about it. */
     private static final int ROW_BYTES = 400;
@@ -307,9 +304,7 @@ final class DirectoryTable {
             if (field == null || field == Field.PHONE) {
                 read.put(column, columnsOf(Field.PHONE).contains(column) ? excerpt(CellText.asDigits(text)) : "");
             } else if (isSound(read, column, field, text)) {
-                read.put(
-                        column,
-                        field == Field.DUTY ? onDay(column, meaning(read, column, text)) : meaning(read, column, text));
+                read.put(column, meaning(read, column, text));
             } else {
                 sound = false;
             }
@@ -351,15 +346,6 @@ final class DirectoryTable {
             return "";
         }
         return text;
-    }
-
-    /** A roster has a column for each weekday, with a tick or the hours. */
-    private static String onDay(Column column, String text) {
-        String day = ColumnNames.plain(column.header());
-        if (text.isEmpty() || !(day.startsWith("周") || day.startsWith("星期"))) {
-            return text;
-        }
-        return OFF_DUTY.contains(text) ? "" : day + " " + (ON_DUTY.contains(text) ? "全天" : text);
     }
 
     private String idOf(Column column) {

@@ -132,7 +132,8 @@ class DirectoryWriter {
     Mono<Void> savePeople(List<PeopleFile.Row> rows) {
         Map<String, String> names = new LinkedHashMap<>();
         rows.forEach(row -> names.putIfAbsent(row.code(), row.name()));
-        return staffIds()
+        return releaseCodes(names.keySet())
+                .then(staffIds())
                 .delayUntil(ids -> findAccounts(names, ids))
                 .delayUntil(ids -> drawIds("staff", names.keySet(), ids))
                 .delayUntil(ids -> saveStaff(names, ids))
@@ -155,9 +156,16 @@ class DirectoryWriter {
                 .collect(Collectors.toSet());
     }
 
+    /** Frees these codes for newcomers. Whoever left with one gets another, and can still be brought back. */
+    Mono<Void> releaseCodes(Set<String> codes) {
+        return sql.execute("""
+                update staff set code = coalesce(code, username) || '#' || id
+                where left_at is not null and coalesce(code, username) = any($1::text[])""", codes);
+    }
+
     /** A file names a person by their code, or else by their login name. */
     private Mono<Map<String, Long>> staffIds() {
-        return sql.query(Staff.class, "select id, code, username from staff")
+        return sql.query(Staff.class, "select id, code, username from staff where left_at is null")
                 .collectList()
                 .map(all -> {
                     Map<String, Long> ids = new HashMap<>();

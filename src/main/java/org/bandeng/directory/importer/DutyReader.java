@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.community.BusinessCalendar;
 import org.bandeng.directory.DutyHours;
 import org.bandeng.directory.importer.ColumnMapping.Dialect;
 import org.bandeng.directory.importer.DirectoryMistake.Kind;
@@ -43,7 +44,22 @@ final class DutyReader {
     }
 
     String duty(DirectoryRow row) {
-        String written = row.is(Dialect.OFFICE) ? row.continuedCell(Field.DUTY) : row.cell(Field.DUTY);
+        return hours(row, row.is(Dialect.OFFICE) ? row.continuedCell(Field.DUTY) : row.cell(Field.DUTY));
+    }
+
+    /** Reads a row of a {@link Rota}. A week off changes nothing, because no hours would mean any hour. */
+    String rota(DirectoryRow row, String before) {
+        String beside = Rota.hoursBeside(row);
+        String week = Rota.inWords(row, before, () -> beside.isEmpty() ? before : hours(row, beside));
+        if (week.isEmpty()) {
+            row.notice("", Notice.NO_WORKING_DAY, row.cell(Field.NAME));
+            return before;
+        }
+        String hours = hours(row, week);
+        return BusinessCalendar.parseDutyHours(hours).equals(BusinessCalendar.parseDutyHours(before)) ? before : hours;
+    }
+
+    private String hours(DirectoryRow row, String written) {
         Optional<String> hours = hoursByText.computeIfAbsent(
                 written, text -> DutyHours.read(START_AND_END.matcher(text).replaceFirst("$1-$2")));
         if (hours.isEmpty()) {

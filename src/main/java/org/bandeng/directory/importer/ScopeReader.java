@@ -6,6 +6,7 @@ import static org.bandeng.directory.importer.DirectoryQuestion.EVERYWHERE;
 import static org.bandeng.directory.importer.DirectoryQuestion.LEAVE_OUT;
 import static org.bandeng.directory.importer.DirectoryQuestion.RANGE;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -88,6 +89,30 @@ final class ScopeReader {
             case "", LEAVE_OUT -> List.of();
             default -> read(row, Field.COMPOUND, "", compound);
         };
+    }
+
+    /** Whether a table says where its people are responsible, more closely than by their compound. */
+    static boolean namesAreas(DirectoryTable table) {
+        return !table.mapping().listsPeople()
+                || Stream.concat(Stream.of(Field.SCOPE, Field.BUILDING, Field.SPOT), GRIDS.stream())
+                        .anyMatch(table::has);
+    }
+
+    /** Returns the areas of a person in a table that names none. They stay, unless the row has another compound. */
+    List<String> keep(DirectoryRow row, List<String> before) {
+        if (!before.isEmpty() && !row.table().has(Field.COMPOUND)) {
+            return before;
+        }
+        List<String> areas = new ArrayList<>();
+        for (String compound : read(row)) {
+            List<String> inside = before.stream()
+                    .filter(area -> known.place(area)
+                            .filter(place -> place.compound().name().equals(compound))
+                            .isPresent())
+                    .toList();
+            areas.addAll(inside.isEmpty() ? List.of(compound) : inside);
+        }
+        return areas;
     }
 
     private void rememberGrid(DirectoryRow row, List<String> areas) {

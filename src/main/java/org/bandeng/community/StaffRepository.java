@@ -134,7 +134,7 @@ public class StaffRepository implements PersonalDataStore {
     public Mono<Void> deactivate(StaffId id) {
         return sql.execute("""
                         update staff set left_at = $1, resident_id = null, invitation = null, invited_until = null,
-                    phone = null, wecom_user = null, link_version = link_version + 1
+                    former_resident_id = null, phone = null, wecom_user = null, link_version = link_version + 1
                         where id = $2 and left_at is null""", clock.instant(), id).then(cache.changed(Part.STAFF));
     }
 
@@ -274,7 +274,7 @@ public class StaffRepository implements PersonalDataStore {
         return all().collectMap(StaffMember::id, StaffMember::name);
     }
 
-    /** Unlinks the WeChat of staff whose openid begins with a prefix; that of all staff for an empty one. */
+    /** Unlinks the WeChat of staff whose openid begins with a prefix. */
     public Mono<Void> unlinkWeChat(String openIdPrefix) {
         return sql.execute(
                         "update staff set resident_id = null where resident_id in (select id from resident where starts_with(open_id, $1))",
@@ -285,6 +285,8 @@ public class StaffRepository implements PersonalDataStore {
     /** {@link ResidentRepository#anonymize} unlinks the resident's WeChat in the same transaction. */
     @Override
     public Mono<Void> erase(long residentId) {
-        return findByResident(new ResidentId(residentId)).flatMap(linked -> cache.changed(Part.STAFF));
+        return sql.execute("update staff set former_resident_id = null where former_resident_id = $1", residentId)
+                .then(findByResident(new ResidentId(residentId)))
+                .flatMap(linked -> cache.changed(Part.STAFF));
     }
 }

@@ -7,12 +7,10 @@ import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.account.FirstAccount;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.community.settings.StoredSettings;
 import org.bandeng.notification.Outbox;
 import org.bandeng.wechat.AccountQueries;
 import org.bandeng.wechat.ApiCircuitBreaker;
-import org.bandeng.wechat.PlaceQrCodes;
 import org.bandeng.wechat.WeChatAccount;
 import org.bandeng.wechat.rights.AccountRights;
 import org.springframework.stereotype.Service;
@@ -31,8 +29,7 @@ public class AccountConnection {
     private final FirstAccount firstAccount;
     private final SandboxDataRepository leftovers;
     private final SandboxCleanup cleanup;
-    private final StaffRepository staff;
-    private final PlaceQrCodes doorCodes;
+    private final AccountSwitch accountSwitch;
     private final ApiCircuitBreaker circuitBreaker;
     private final Outbox outbox;
 
@@ -111,7 +108,6 @@ public class AccountConnection {
             });
         }
         require(request.agreed, "other-account", "agreed");
-        // Openids and door codes are valid for one account only.
-        return settings.save(values, staff.unlinkWeChat("").then(doorCodes.deleteAll()));
+        return accountSwitch.change(account.appId(), request.appId, values);
     }
 }

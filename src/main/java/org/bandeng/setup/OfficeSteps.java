@@ -92,7 +92,7 @@ public class OfficeSteps {
                             places(doors, demo),
                             stewards(doors, found.getT1(), found.getT2()),
                             trades(holders, found.getT2()),
-                            links(holders),
+                            links(holders, found.getT2()),
                             register(doors, found.getT4())));
                     if (demo.isPresent() && !doors.isEmpty()) {
                         steps.add(1, Step.of("demo", false, demo.compound(), "/inbox/setup/sandbox"));
@@ -150,10 +150,11 @@ public class OfficeSteps {
         return Step.of("register", count > 0, count, "/inbox/households");
     }
 
-    /** Who holds a role but has not linked their WeChat cannot be offered tickets there. */
-    private static Step links(List<StaffMember> holders) {
-        long without =
-                holders.stream().filter(member -> member.recipient() == null).count();
+    /** Who holds a role but has not linked their WeChat, or has unfollowed, cannot be offered tickets there. */
+    private static Step links(List<StaffMember> holders, RoleAssignments roles) {
+        long without = holders.stream()
+                .filter(member -> roles.of(member.id()).get(0).holder().recipient() == null)
+                .count();
         Step step = Step.of("bound", without == 0, without, STAFF);
         return holders.isEmpty() ? step.blockedBy("nobody") : step;
     }

@@ -35,7 +35,8 @@ public class PlaceQrCodes {
 
     /** Returns the URL to encode in each QR code, by place. */
     public Mono<Map<PlaceId, String>> all() {
-        return sql.query(Code.class, "select place_id, url from place_qr").collectMap(Code::place, Code::url);
+        return sql.query(Code.class, "select place_id, url from place_qr where former_app_id is null")
+                .collectMap(Code::place, Code::url);
     }
 
     private record Code(PlaceId place, String url) {}
@@ -60,7 +61,8 @@ public class PlaceQrCodes {
         return api.createQrCode(place.id().scene())
                 .flatMap(code -> sql.execute("""
                         insert into place_qr (place_id, ticket, url, created_at) values ($1, $2, $3, $4)
-                        on conflict (place_id) do nothing""", place.id(), code.ticket(), code.url(), clock.instant())
+                        on conflict (place_id) do update set ticket = $2, url = $3, created_at = $4, former_app_id = null
+                        where place_qr.former_app_id is not null""", place.id(), code.ticket(), code.url(), clock.instant())
                         .thenReturn(place.id()));
     }
 
@@ -75,8 +77,8 @@ public class PlaceQrCodes {
         return sql.execute("delete from place_qr where starts_with(ticket, 'sandbox-')");
     }
 
-    /** Forgets all codes, because they lead to an account that is no longer served. */
-    public Mono<Void> deleteAll() {
-        return sql.execute("delete from place_qr");
+    /** Sets the codes of one account aside, and restores those of another. */
+    public Mono<Void> switchAccount(String from, String to) {
+        return sql.execute("update place_qr set former_app_id = nullif(coalesce(former_app_id, $1), $2)", from, to);
     }
 }

@@ -16,6 +16,7 @@ import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffContacts;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffLinks;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.directory.importer.DirectoryImportService;
@@ -32,6 +33,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Lists staff and manages their area roles and WeChat link codes. */
@@ -47,6 +49,7 @@ class StaffController {
     private final AreaRoleRepository areaRoles;
     private final PlaceRepository places;
     private final LinkCodes linkCodes;
+    private final StaffLinks links;
     private final DirectoryImportService files;
     private final TicketActions ticketActions;
     private final Times times;
@@ -87,6 +90,7 @@ class StaffController {
     Mono<Void> fill(String text, Model model) {
         model.addAttribute("scopes", scopes.names()).addAttribute("factors", staff.withSecondFactor());
         model.addAttribute("text", text)
+                .addAttribute("unfollowed", links.unfollowed())
                 .addAttribute("gone", staff.leftSince(times.now().minus(RECENTLY)));
         return Mono.defer(areaRoles::assignments)
                 .flatMap(roles -> places.directory().flatMap(directory -> staff.findActive()
@@ -167,21 +171,24 @@ class StaffController {
     Mono<String> inviteAll(Model model) {
         return areaRoles
                 .assignments()
-                .flatMapMany(roles -> staff.findActive()
-                        .filter(member -> member.weChat() == null)
-                        .concatMap(member -> linkCodes
-                                .issue(member.id())
-                                .map(code -> new Invitation(
-                                        member.name(),
-                                        roles.of(member.id()).stream()
-                                                .map(AreaRole::role)
-                                                .distinct()
-                                                .toList(),
-                                        code))))
+                .flatMapMany(roles -> withoutWeChat().concatMap(member -> linkCodes
+                        .issue(member.id())
+                        .map(code -> new Invitation(
+                                member.name(),
+                                roles.of(member.id()).stream()
+                                        .map(AreaRole::role)
+                                        .distinct()
+                                        .toList(),
+                                code))))
                 .collectList()
                 .doOnNext(all -> model.addAttribute("invitations", all)
                         .addAttribute("until", times.show(times.now().plus(LinkCodes.VALIDITY))))
                 .thenReturn("inbox/invitations");
+    }
+
+    private Flux<StaffMember> withoutWeChat() {
+        return links.unfollowed().flatMapMany(unfollowed -> staff.findActive()
+                .filter(member -> member.weChat() == null || unfollowed.contains(member.id())));
     }
 
     /** Deactivates a staff member and passes their tickets to the next assignee in line. */

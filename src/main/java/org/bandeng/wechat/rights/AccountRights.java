@@ -87,6 +87,11 @@ public class AccountRights implements AccountChannels {
         return repository.hasRealAccount();
     }
 
+    /** Returns the real account that WeChat has last answered for; empty if there is none. */
+    public Mono<String> lastAcceptedAppId() {
+        return repository.lastAcceptedAppId();
+    }
+
     /** Records that WeChat has refused the account a channel. */
     public Mono<Void> deny(Channel channel) {
         return Mono.justOrEmpty(RIGHTS_OF_CHANNELS.get(channel))

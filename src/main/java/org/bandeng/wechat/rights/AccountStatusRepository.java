@@ -64,6 +64,12 @@ class AccountStatusRepository {
                 "select exists (select 1 from account_rights where not starts_with(app_id, 'wxsandbox'))");
     }
 
+    Mono<String> lastAcceptedAppId() {
+        return sql.queryFirst(String.class, """
+                select app_id from account_rights where checked_at is not null and not starts_with(app_id, 'wxsandbox')
+                order by checked_at desc limit 1""");
+    }
+
     Mono<Void> save(String appId, AccountStatus status) {
         return sql.execute(
                 """

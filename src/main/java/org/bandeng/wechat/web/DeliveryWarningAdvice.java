@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.StaffLinks;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.StoreTimeouts;
 import org.bandeng.notification.AccountChannels;
@@ -36,6 +37,7 @@ class DeliveryWarningAdvice {
     private final AccountChannels account;
     private final StaffChannel weCom;
     private final StaffRepository staff;
+    private final StaffLinks links;
     private final NotificationService notifications;
     private final StoreTimeouts timeouts;
     private final Clock clock;
@@ -91,5 +93,13 @@ class DeliveryWarningAdvice {
                         .concatMap(member -> notifications.alwaysReaches(member.id(), "work-unassigned"))
                         .all(reached -> !reached)
                 : Mono.just(false);
+    }
+
+    /** Returns how many colleagues need a new code since the AppID has changed. */
+    @ModelAttribute("toInviteAgain")
+    Mono<Long> toInviteAgain(ServerHttpRequest request) {
+        return List.of("/inbox", "/inbox/staff").contains(request.getPath().value())
+                ? links.countToInviteAgain()
+                : Mono.just(0L);
     }
 }

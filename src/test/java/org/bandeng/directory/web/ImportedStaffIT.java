@@ -1,13 +1,16 @@
 package org.bandeng.directory.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.bandeng.TownStories;
 import org.bandeng.directory.importer.DirectoryImportService;
+import org.bandeng.directory.importer.DirectoryImportService.Upload;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.jsoup.Jsoup;
@@ -74,6 +77,56 @@ class ImportedStaffIT extends TownStories {
         assertThat(TestResident.of(program)
                         .says(sheet.select("section:contains(欧阳秋) strong").text()))
                 .contains("欧阳秋，欢迎您");
+    }
+
+    @Test
+    void aNewcomerInheritsNothingFromANamesake() throws Exception {
+        imports("欧阳修");
+        addLogin("xiu", "欧阳修");
+        linked("欧阳修");
+        String leaver = staffId("欧阳修");
+        post("/inbox/staff/" + leaver + "/left", "");
+
+        clerk.submit(page("/inbox/staff"), "/inbox/staff/roles", Map.of("name", "欧阳修", "role", "绿化"));
+        assertThat(page("/inbox/staff?text=欧阳修").select(".people").text())
+                .contains("绿化", "未绑定")
+                .doesNotContain("xiu", "保洁");
+
+        post("/inbox/staff/" + leaver + "/back", "");
+        assertThat(page("/inbox/staff?text=欧阳修").select(".people > li")).hasSize(2);
+    }
+
+    @Test
+    void anImportAsksAboutALeaversName() throws Exception {
+        imports("欧阳询");
+        post("/inbox/staff/" + staffId("欧阳询") + "/left", "");
+        DirectoryImportService service = program.bean(DirectoryImportService.class);
+        var files = List.of(new DirectoryImportService.NamedFile("员工.csv", "姓名,职务\n欧阳询,绿化"));
+        var asked = service.preview(new Upload(files, Set.of(), Map.of())).block();
+        assertThat(asked.changes()).isEmpty();
+
+        Upload answered = new Upload(
+                files, Set.of(), Map.of(asked.reading().questions().get(0).id(), "newcomer"));
+        service.confirm(answered, service.preview(answered).block().digest()).block();
+        imports("欧阳询");
+
+        assertThat(program.rows("select left_at is null as active from staff where name = '欧阳询' order by id"))
+                .containsExactly(Map.of("active", false), Map.of("active", true));
+    }
+
+    @Test
+    void whoUnfollowsIsNotShownAsLinked() throws Exception {
+        imports("欧阳锋");
+        TestResident phone = linked("欧阳锋");
+
+        phone.event("unsubscribe", "");
+        await().untilAsserted(() -> assertThat(page("/inbox/staff?text=欧阳锋").text())
+                .contains("已取消关注")
+                .doesNotContain("已绑定"));
+
+        phone.event("subscribe", "");
+        await().untilAsserted(
+                        () -> assertThat(page("/inbox/staff?text=欧阳锋").text()).contains("已绑定"));
     }
 
     private static void imports(String name) {

@@ -1,0 +1,51 @@
+package org.bandeng.community;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.DirectoryCache.Part;
+import org.bandeng.data.Sql;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Mono;
+
+/** Knows which links between staff and their WeChat lead nowhere, after unfollowing or a change of the official account. */
+@Repository
+@RequiredArgsConstructor
+public class StaffLinks {
+
+    private final Sql sql;
+    private final DirectoryCache cache;
+
+    /** Returns the staff who have unfollowed the account. Their link works again if they follow before they are erased. */
+    public Mono<Set<StaffId>> unfollowed() {
+        return sql.query(
+                        StaffId.class,
+                        "select s.id from staff s join resident r on r.id = s.resident_id where not r.followed")
+                .collect(Collectors.toSet());
+    }
+
+    /** Sets the links of one account aside, and restores those of another. Repeating it changes nothing. */
+    public Mono<Void> switchAccount(String from, String to) {
+        return sql.execute("""
+                update staff s set former_app_id = $1, former_resident_id = resident_id,
+                    resident_id = case when former_app_id = $2 and not exists (
+                        select from staff other where other.resident_id = s.former_resident_id and other.id <> s.id)
+                        then former_resident_id end
+                where (resident_id is not null or former_app_id = $2) and former_app_id is distinct from $1""", from, to).then(cache.changed(Part.STAFF));
+    }
+
+    /** Whether a colleague is linked only at another account. */
+    public Mono<Boolean> isSetAside(StaffId id) {
+        return sql.queryFirst(
+                Boolean.class,
+                "select resident_id is null and former_resident_id is not null from staff where id = $1",
+                id);
+    }
+
+    /** Counts the staff who are linked only at another account and have no code to link again. */
+    public Mono<Long> countToInviteAgain() {
+        return sql.queryFirst(
+                Long.class,
+                "select count(*) from staff where resident_id is null and former_resident_id is not null and invitation is null");
+    }
+}

@@ -4,7 +4,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Markup;
-import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
@@ -12,20 +11,15 @@ import org.bandeng.media.MediaService;
 import org.bandeng.portal.ParticipationService;
 import org.bandeng.portal.PictureUploadService;
 import org.bandeng.portal.ResidentLoginService;
+import org.bandeng.portal.ResidentTicketService;
 import org.bandeng.portal.SignedLinkService;
 import org.bandeng.portal.SubscriptionOffer;
-import org.bandeng.ticket.Actor;
-import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.TicketAction;
-import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketRepository;
-import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TriageService;
 import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.chat.WebRepairs;
 import org.bandeng.ticket.chat.WebReports;
-import org.bandeng.ticket.survey.SurveyService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
@@ -35,7 +29,6 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.http.codec.multipart.FilePart;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.stereotype.Controller;
-import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
@@ -60,18 +53,14 @@ class ResidentTicketController {
     private final TicketViews sheets;
     private final ReplyViews replies;
     private final TicketRepository tickets;
-    private final TicketService ticketService;
-    private final SurveyService surveys;
+    private final ResidentTicketService changes;
     private final ResidentRepository residents;
     private final WebComments webComments;
     private final WebReports webReports;
-    private final WebRepairs repairs;
     private final TriageService triages;
 
     private final MediaService media;
     private final PictureUploadService pictures;
-    private final ChangeFeed live;
-    private final TransactionalOperator transaction;
     private final ParticipationService participation;
     private final PlaceRepository places;
     private final SubscriptionOffer subscriptions;
@@ -158,25 +147,7 @@ class ResidentTicketController {
         if (score == null || score < 1 || score > 5) {
             return Mono.just(redirectToTicket(token, "no-mark"));
         }
-        return changeTicket(token, ticket -> surveys.rate(ticket.resident(), ticket.number(), score)
-                        .flatMap(rated -> remark(ticket, mark.words())
-                                .then(rated.low() ? residents.handOver(ticket.resident()) : Mono.empty())
-                                .thenReturn(thanks(rated)))
-                        .defaultIfEmpty("changed"))
-                .map(said -> redirectToTicket(token, said));
-    }
-
-    private static String thanks(SurveyService.RatingResult rated) {
-        if (rated.reopened()) {
-            return "low";
-        }
-        return rated.low() ? "low-noted" : "rated";
-    }
-
-    private Mono<Void> remark(Ticket ticket, @Nullable String words) {
-        return words == null || words.isBlank()
-                ? Mono.empty()
-                : surveys.addComment(ticket.resident(), ticket.number(), WebComments.normalize(words));
+        return changeTicket(token, ticket -> changes.rate(ticket, score, mark.words()));
     }
 
     @PostMapping("/r/t/{token}/words")
@@ -209,20 +180,17 @@ class ResidentTicketController {
 
     @PostMapping("/r/t/{token}/place")
     Mono<String> relocate(@PathVariable String token, @ModelAttribute Correction form) {
-        return repair(token, form, (ticket, words) -> repairs.relocate(ticket, words)
-                .map(moved -> moved ? "moved" : "not-moved"));
+        return repair(token, form, changes::relocate);
     }
 
     @PostMapping("/r/t/{token}/category")
     Mono<String> recategorize(@PathVariable String token, @ModelAttribute Correction form) {
-        return repair(token, form, (ticket, words) -> repairs.recategorize(ticket, words)
-                .map(changed -> changed ? "recategorized" : "reworded"));
+        return repair(token, form, changes::recategorize);
     }
 
     @PostMapping("/r/t/{token}/today")
     Mono<String> makeForToday(@PathVariable String token) {
-        return changeTicket(token, ticket -> repairs.makeForToday(ticket).map(raised -> raised ? "today" : "changed"))
-                .map(said -> redirectToTicket(token, said));
+        return changeTicket(token, changes::makeForToday);
     }
 
     /** Words that call for help open an emergency, as in a comment. */
@@ -234,12 +202,7 @@ class ResidentTicketController {
         return findLinkedTicket(token)
                 .flatMap(ticket -> webReports.openIfEmergency(ticket, words, null))
                 .map(emergency -> redirectToTicket(links.token(emergency), "danger"))
-                .switchIfEmpty(Mono.defer(() -> changeTicket(
-                                token,
-                                ticket -> WebRepairs.isRepairable(ticket)
-                                        ? change.apply(ticket, words)
-                                        : Mono.just("changed"))
-                        .map(said -> redirectToTicket(token, said))));
+                .switchIfEmpty(Mono.defer(() -> changeTicket(token, ticket -> change.apply(ticket, words))));
     }
 
     /** The data of the form that withdraws a ticket. */
@@ -248,42 +211,16 @@ class ResidentTicketController {
     @PostMapping("/r/t/{token}/withdraw")
     Mono<String> withdraw(@PathVariable String token, @ModelAttribute Withdrawal form) {
         String why = WebComments.normalize(form.words());
-        TicketCommand command = TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, why);
-        return changeTicket(token, ticket -> ticketService
-                        .change(ticket.number(), command)
-                        .thenReturn("withdrawn")
-                        .onErrorResume(IllegalTicketActionException.class, refused -> keepReason(ticket, why)))
-                .map(said -> redirectToTicket(token, said));
-    }
-
-    /** An open ticket that cannot be withdrawn is an alarm that only staff can lower. They must read why. */
-    private Mono<String> keepReason(Ticket ticket, String why) {
-        if (!ticket.urgent() || !ticket.status().isOpen()) {
-            return Mono.just("changed");
-        }
-        return (why.isBlank() ? Mono.empty() : webComments.add(ticket.resident(), ticket.id(), why, null))
-                .thenReturn("kept");
+        return changeTicket(token, ticket -> changes.withdraw(ticket, why));
     }
 
     @PostMapping("/r/t/{token}/restore")
     Mono<String> restore(@PathVariable String token) {
-        return apply(token, TicketCommand.of(TicketAction.RESTORE, Actor.RESIDENT, ""), "restored");
-    }
-
-    private Mono<String> apply(String token, TicketCommand command, String success) {
-        return changeTicket(token, ticket -> ticketService
-                        .change(ticket.number(), command)
-                        .thenReturn(success)
-                        .onErrorReturn(IllegalTicketActionException.class, "changed"))
-                .map(said -> redirectToTicket(token, said));
+        return changeTicket(token, changes::restore);
     }
 
     private Mono<String> changeTicket(String token, Function<Ticket, Mono<String>> change) {
-        return findLinkedTicket(token)
-                .flatMap(ticket -> transaction
-                        .transactional(residents.lock(ticket.resident()).then(Mono.defer(() -> change.apply(ticket))))
-                        .flatMap(said -> live.publish(ticket.resident()).thenReturn(said)))
-                .defaultIfEmpty("");
+        return findLinkedTicket(token).flatMap(change).defaultIfEmpty("").map(said -> redirectToTicket(token, said));
     }
 
     /**

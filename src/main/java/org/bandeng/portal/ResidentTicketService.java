@@ -1,0 +1,101 @@
+package org.bandeng.portal;
+
+import java.util.function.Supplier;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ChangeFeed;
+import org.bandeng.community.ResidentRepository;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.IllegalTicketActionException;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.chat.WebComments;
+import org.bandeng.ticket.chat.WebRepairs;
+import org.bandeng.ticket.survey.SurveyService;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Mono;
+
+/** Makes the changes that a resident asks for on a ticket's page. Each is one transaction, and returns the code of what the page then says. */
+@Service
+@RequiredArgsConstructor
+public class ResidentTicketService {
+
+    private final TicketService ticketService;
+    private final SurveyService surveys;
+    private final ResidentRepository residents;
+    private final WebComments webComments;
+    private final WebRepairs repairs;
+    private final ChangeFeed live;
+    private final TransactionalOperator transaction;
+
+    /** A low score also hands the conversation over to staff. */
+    public Mono<String> rate(Ticket ticket, int score, @Nullable String words) {
+        return change(ticket, () -> surveys.rate(ticket.resident(), ticket.number(), score)
+                .flatMap(rated -> remark(ticket, words)
+                        .then(rated.low() ? residents.handOver(ticket.resident()) : Mono.empty())
+                        .thenReturn(thanks(rated)))
+                .defaultIfEmpty("changed"));
+    }
+
+    private static String thanks(SurveyService.RatingResult rated) {
+        if (rated.reopened()) {
+            return "low";
+        }
+        return rated.low() ? "low-noted" : "rated";
+    }
+
+    private Mono<Void> remark(Ticket ticket, @Nullable String words) {
+        return words == null || words.isBlank()
+                ? Mono.empty()
+                : surveys.addComment(ticket.resident(), ticket.number(), WebComments.normalize(words));
+    }
+
+    public Mono<String> relocate(Ticket ticket, String words) {
+        return repair(ticket, () -> repairs.relocate(ticket, words).map(moved -> moved ? "moved" : "not-moved"));
+    }
+
+    public Mono<String> recategorize(Ticket ticket, String words) {
+        return repair(ticket, () -> repairs.recategorize(ticket, words)
+                .map(changed -> changed ? "recategorized" : "reworded"));
+    }
+
+    private Mono<String> repair(Ticket ticket, Supplier<Mono<String>> repair) {
+        return change(ticket, () -> WebRepairs.isRepairable(ticket) ? repair.get() : Mono.just("changed"));
+    }
+
+    public Mono<String> makeForToday(Ticket ticket) {
+        return change(ticket, () -> repairs.makeForToday(ticket).map(raised -> raised ? "today" : "changed"));
+    }
+
+    public Mono<String> withdraw(Ticket ticket, String why) {
+        return change(ticket, () -> ticketService
+                .change(ticket.number(), TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, why))
+                .thenReturn("withdrawn")
+                .onErrorResume(IllegalTicketActionException.class, refused -> keepReason(ticket, why)));
+    }
+
+    /** An open ticket that cannot be withdrawn is an alarm that only staff can lower. They must read why. */
+    private Mono<String> keepReason(Ticket ticket, String why) {
+        if (!ticket.urgent() || !ticket.status().isOpen()) {
+            return Mono.just("changed");
+        }
+        return (why.isBlank() ? Mono.empty() : webComments.add(ticket.resident(), ticket.id(), why, null))
+                .thenReturn("kept");
+    }
+
+    public Mono<String> restore(Ticket ticket) {
+        return change(ticket, () -> ticketService
+                .change(ticket.number(), TicketCommand.of(TicketAction.RESTORE, Actor.RESIDENT, ""))
+                .thenReturn("restored")
+                .onErrorReturn(IllegalTicketActionException.class, "changed"));
+    }
+
+    private Mono<String> change(Ticket ticket, Supplier<Mono<String>> change) {
+        return transaction
+                .transactional(residents.lock(ticket.resident()).then(Mono.defer(change)))
+                .flatMap(said -> live.publish(ticket.resident()).thenReturn(said));
+    }
+}

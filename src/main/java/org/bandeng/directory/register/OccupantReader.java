@@ -1,5 +1,6 @@
 package org.bandeng.directory.register;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +30,9 @@ final class OccupantReader {
     /** No cell with names, numbers or tags is longer, except a remark, whose start is enough. */
     private static final int MAX_CELL_LENGTH = 500;
 
-    static final Pattern GONE = Pattern.compile("已故|已?(?:去世|过世|死亡|迁出|搬走|搬离|退租)");
+    static final Pattern GONE = Pattern.compile("已故|已?(?:去世|过世|死亡|迁出|搬走|搬离|搬出|迁走|退租|退房)");
+
+    private static final Pattern OWNER = Pattern.compile("业主|房主|产权");
 
     /** 刘芳（妻）. */
     private static final Pattern REMARKED_NAME = Pattern.compile("([^(（]+)[(（]([^()（）]*)[)）]");
@@ -49,12 +52,17 @@ final class OccupantReader {
     private Person lastNamed = current;
     private boolean seenName;
     private String status = "";
+
+    /** The column whose date of moving out has come; empty if there is none. */
+    private String dated = "";
+
     private Vehicles vehicles = Vehicles.NONE;
     private @Nullable Person carOwner;
 
     private static final class Person {
         String name = "";
         boolean gone;
+        boolean owner;
         Vehicles vehicles = Vehicles.NONE;
         final List<String> phones = new ArrayList<>();
         final List<String> tags = new ArrayList<>();
@@ -64,7 +72,14 @@ final class OccupantReader {
         this.findings = findings;
     }
 
-    static List<Occupant> read(Sheet.Row row, RegisterColumns columns, BiConsumer<Kind, String> findings) {
+    /** The people of a row who live there, and the names of those who no longer do. */
+    record People(List<Occupant> present, List<String> gone) {
+        boolean isEmpty() {
+            return present.isEmpty() && gone.isEmpty();
+        }
+    }
+
+    static People read(Sheet.Row row, RegisterColumns columns, LocalDate today, BiConsumer<Kind, String> findings) {
         OccupantReader reader = new OccupantReader(findings);
         columns.all().forEach((column, meaning) -> {
             String whole = CellText.withoutZeroFraction(row.cell(column));
@@ -77,17 +92,54 @@ final class OccupantReader {
                 case BAY -> reader.readBays(cell, column);
                 case FLAG -> reader.readFlag(cell, column);
                 case REMARK -> reader.readRemark(cell, column);
-                case GONE -> reader.status = Tags.isYes(cell) ? column.header() + "=" + cell : reader.status;
+                case GONE -> reader.readGone(cell, column, today);
                 default -> {}
             }
         });
         reader.readStatus(row);
+        reader.applyDate();
         reader.assignVehicles();
-        return reader.people.stream()
+        List<Occupant> present = reader.people.stream()
                 .filter(person -> !person.gone)
                 .map(person -> new Occupant(person.name, person.phones, person.tags, person.vehicles))
                 .filter(occupant -> !occupant.isEmpty())
                 .toList();
+        return new People(
+                present,
+                reader.people.stream()
+                        .filter(person -> person.gone && !person.name.isEmpty())
+                        .map(person -> person.name)
+                        .toList());
+    }
+
+    private void readGone(String cell, Table.Column column, LocalDate today) {
+        if (Tags.isYes(cell)) {
+            status = column.header() + "=" + cell;
+        } else if (!cell.isEmpty() && !GONE.matcher(cell).matches()) {
+            LocalDate day = MoveOutDate.parse(cell).orElse(null);
+            if (day == null || day.isAfter(today)) {
+                findings.accept(day == null ? Kind.UNREADABLE_MOVE_OUT : Kind.MOVES_OUT_LATER, column.name());
+            } else {
+                dated = column.name();
+            }
+        }
+    }
+
+    /** The end of a lease says nothing of the owner. */
+    private void applyDate() {
+        if (dated.isEmpty()) {
+            return;
+        }
+        List<Person> meant = people.stream()
+                .filter(person ->
+                        (!person.name.isEmpty() || people.size() == 1) && !(person.owner && dated.contains("退")))
+                .toList();
+        if (meant.size() == 1) {
+            meant.get(0).gone = true;
+            findings.accept(Kind.MOVED_OUT, dated);
+        } else if (!meant.isEmpty()) {
+            findings.accept(Kind.SOMEBODY_MOVED_OUT, dated);
+        }
     }
 
     /** A cell in any column may say 已迁出. Among several people, nobody can tell who is meant. */
@@ -128,7 +180,7 @@ final class OccupantReader {
             } else if (!Occupant.isName(name) || CellText.isSpoiled(cell)) {
                 findings.accept(Kind.UNREADABLE_NAME, column.name());
             } else {
-                addName(name, remark, (column.group() + column.header()).contains("租"));
+                addName(name, remark, column.group() + column.header());
                 carOwner = column.header().contains("车主") ? current : carOwner;
             }
         }
@@ -138,7 +190,7 @@ final class OccupantReader {
         }
     }
 
-    private void addName(String name, String remark, boolean tenant) {
+    private void addName(String name, String remark, String header) {
         Person person = current.name.isEmpty() ? current : newPerson();
         person.name = name;
         named.add(person);
@@ -146,7 +198,8 @@ final class OccupantReader {
         if (GONE.matcher(remark).matches()) {
             leaveOut(person, remark);
         }
-        if (tenant) {
+        person.owner = OWNER.matcher(header).find();
+        if (header.contains("租")) {
             person.tags.add(Tags.TENANT);
         }
         lastNamed = current;

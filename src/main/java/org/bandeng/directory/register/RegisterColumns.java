@@ -34,7 +34,7 @@ final class RegisterColumns {
         TYPE,
         /** The header is a tag, and the cell says yes or no. */
         FLAG,
-        /** The header says 已迁出, and the cell says yes or no. */
+        /** The header says 是否迁出 or 迁出时间, and the cell says yes, no or when. */
         GONE,
         REMARK
     }
@@ -74,7 +74,7 @@ final class RegisterColumns {
     private static final Pattern OTHER_PERSON =
             Pattern.compile("(?:姓名|(?:联系|监护|责任|负责|包[户保联])人|网格员|[楼栋组元格]长|管家|民警|社工|干部|医生|子女|[家亲]属)$");
 
-    private static final Pattern GONE = Pattern.compile("是否(?:" + OccupantReader.GONE + ")");
+    private static final Pattern GONE = Pattern.compile("(?:是否|实际)?(?:" + OccupantReader.GONE + ")(?:时间|日期?|年月日?)?");
     private static final Pattern OWN = Pattern.compile("本人|户主|业主|房主|车主|住户|租");
 
     private final Map<Table.Column, Meaning> meanings = new TreeMap<>(Comparator.comparingInt(Table.Column::index));
@@ -173,7 +173,11 @@ final class RegisterColumns {
         return NAMES.meaningOf(header)
                 .or(() -> Tags.ofHeader(header).map(tag -> Meaning.FLAG))
                 .or(() -> Optional.of(Meaning.GONE)
-                        .filter(any -> GONE.matcher(ColumnNames.plain(header)).matches()));
+                        .filter(any -> GONE.matcher(ColumnNames.plain(header)).matches())
+                        // The word alone is a cell of a row, which must not pass for the headers.
+                        .filter(any -> !OccupantReader.GONE
+                                .matcher(ColumnNames.plain(header))
+                                .matches()));
     }
 
     private static boolean isAddress(Meaning meaning) {

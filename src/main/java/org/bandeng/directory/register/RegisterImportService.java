@@ -1,6 +1,8 @@
 package org.bandeng.directory.register;
 
+import java.time.Clock;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -55,6 +57,7 @@ public class RegisterImportService {
     private final OccupantRepository occupants;
     private final HouseholdService households;
     private final PreviewStore previews;
+    private final Clock clock;
 
     /**
      * What an import would do.
@@ -62,6 +65,7 @@ public class RegisterImportService {
      * @param token names the pending import; empty if the file has mistakes
      * @param newPlaces the full names of the places that it would create
      * @param storedPeople how many people the register has in these flats now
+     * @param removed those of them who are gone, each with their flat
      */
     public record Preview(
             String token,
@@ -69,7 +73,10 @@ public class RegisterImportService {
             Findings findings,
             List<String> newPlaces,
             long newFlats,
-            long storedPeople) {}
+            long storedPeople,
+            List<String> removed) {}
+
+    private record StoredFlat(int people, List<String> removed) {}
 
     /**
      * Reads a file and keeps its rows for {@link #importPending}. Fails with {@link UnreadableSpreadsheetException}.
@@ -92,24 +99,40 @@ public class RegisterImportService {
         return flats.countByDoor()
                 .publishOn(Schedulers.boundedElastic())
                 .map(counts -> new RegisterReader(
-                                new DoorResolver(lookup, counts.keySet()), compound, choices, findings, budget)
+                                new DoorResolver(lookup, counts.keySet()),
+                                compound,
+                                choices,
+                                findings,
+                                budget,
+                                LocalDate.now(clock))
                         .read(Spreadsheets.read(file, budget)))
-                .flatMap(register -> storedPeopleByFlat(
-                                addresses(register, lookup).values())
+                .flatMap(register -> storedFlats(register, addresses(register, lookup))
                         .map(stored -> preview(register, findings, lookup, stored)));
     }
 
-    /** Returns the number of people in each of these flats that exists. */
-    private Mono<List<Integer>> storedPeopleByFlat(Collection<FlatAddress> addresses) {
-        return batches(addresses)
+    /** Returns what is stored of each of these flats that exists. */
+    private Mono<List<StoredFlat>> storedFlats(Register register, Map<FlatAddress, Register.Address> addresses) {
+        return batches(addresses.keySet())
                 .concatMap(batch -> storedAtDoorsOf(batch).flatMapIterable(stored -> batch.stream()
                         .flatMap(address -> stored.at(address).stream())
-                        .map(home -> home.names().size())
+                        .map(home -> storedFlat(
+                                home,
+                                Objects.requireNonNull(addresses.get(home.flat().address())),
+                                register))
                         .toList()))
                 .collectList();
     }
 
-    private static Preview preview(Register register, Findings findings, KnownPlaces lookup, List<Integer> stored) {
+    private static StoredFlat storedFlat(Household home, Register.Address written, Register register) {
+        return new StoredFlat(
+                home.names().size(),
+                home.names().stream()
+                        .filter(name -> register.removes(written, name))
+                        .map(name -> written.door().fullName() + written.room() + " " + name)
+                        .toList());
+    }
+
+    private static Preview preview(Register register, Findings findings, KnownPlaces lookup, List<StoredFlat> stored) {
         return new Preview(
                 findings.mistakes().isEmpty() ? UUID.randomUUID().toString() : "",
                 register,
@@ -121,7 +144,8 @@ public class RegisterImportService {
                         .map(PlacePath::fullName)
                         .toList(),
                 register.households().size() - stored.size(),
-                stored.stream().mapToLong(people -> people).sum());
+                stored.stream().mapToLong(StoredFlat::people).sum(),
+                stored.stream().flatMap(flat -> flat.removed.stream()).toList());
     }
 
     /**
@@ -141,30 +165,33 @@ public class RegisterImportService {
     }
 
     private Mono<Void> save(Register register, KnownPlaces lookup, boolean fullList, boolean replace) {
-        Map<FlatAddress, List<Occupant>> people = new LinkedHashMap<>();
-        addresses(register, lookup)
-                .forEach((written, address) ->
-                        people.put(address, register.households().getOrDefault(written, List.of())));
+        Map<FlatAddress, Register.Address> addresses = addresses(register, lookup);
         // A place was retired or merged since the preview.
-        ValidationException.require(people.size() == register.households().size(), "register-expired", "");
-        return batches(people.keySet())
+        ValidationException.require(addresses.size() == register.households().size(), "register-expired", "");
+        return batches(addresses.keySet())
                 .concatMap(batch -> flats.add(batch, fullList)
                         .then(storedAtDoorsOf(batch))
                         .flatMap(stored -> savePeople(
                                 batch.stream()
                                         .map(address -> stored.at(address).orElseThrow())
                                         .toList(),
-                                people,
+                                addresses,
+                                register,
                                 replace)))
                 .then();
     }
 
-    private Mono<Void> savePeople(List<Household> homes, Map<FlatAddress, List<Occupant>> people, boolean replace) {
+    private Mono<Void> savePeople(
+            List<Household> homes, Map<FlatAddress, Register.Address> addresses, Register register, boolean replace) {
         List<OccupantRepository.Entry> entries = new ArrayList<>();
         for (Household home : homes) {
-            List<Occupant> listed =
-                    Objects.requireNonNull(people.get(home.flat().address()));
-            (replace ? listed : Occupant.update(home.occupants(), listed))
+            Register.Address written =
+                    Objects.requireNonNull(addresses.get(home.flat().address()));
+            List<Occupant> listed = register.households().getOrDefault(written, List.of());
+            List<Occupant> staying = home.occupants().stream()
+                    .filter(person -> !register.removes(written, person.name()))
+                    .toList();
+            (replace ? listed : Occupant.update(staying, listed))
                     .forEach(person -> entries.add(
                             new OccupantRepository.Entry(0, home.flat().id(), person)));
         }
@@ -190,13 +217,13 @@ public class RegisterImportService {
     }
 
     /** Leaves out the flats whose door does not exist. */
-    private static Map<Register.Address, FlatAddress> addresses(Register register, KnownPlaces lookup) {
+    private static Map<FlatAddress, Register.Address> addresses(Register register, KnownPlaces lookup) {
         Map<PlacePath, Optional<Place>> doors = new HashMap<>();
-        Map<Register.Address, FlatAddress> addresses = new LinkedHashMap<>();
+        Map<FlatAddress, Register.Address> addresses = new LinkedHashMap<>();
         for (Register.Address address : register.households().keySet()) {
             doors.computeIfAbsent(address.door(), lookup::find)
                     .filter(door -> !lookup.directory().isRetired(door))
-                    .ifPresent(door -> addresses.put(address, new FlatAddress(door.id(), address.room())));
+                    .ifPresent(door -> addresses.put(new FlatAddress(door.id(), address.room()), address));
         }
         return addresses;
     }

@@ -2,8 +2,10 @@ package org.bandeng.directory.register;
 
 import static org.bandeng.directory.register.RowMistakeException.require;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import org.bandeng.directory.Titles;
 import org.bandeng.directory.WrittenAddress;
 import org.bandeng.directory.editor.PlacePath;
 import org.bandeng.directory.register.Findings.Kind;
+import org.bandeng.directory.register.OccupantReader.People;
 import org.bandeng.directory.register.RegisterColumns.Meaning;
 import org.bandeng.spreadsheet.MemoryBudget;
 import org.bandeng.spreadsheet.Sheet;
@@ -48,12 +51,20 @@ final class RegisterReader {
     private final ColumnChoices choices;
     private final FlatKeys keys;
     private final Map<Register.Address, List<Occupant>> households = new LinkedHashMap<>();
+    private final Map<Register.Address, Set<String>> gone = new LinkedHashMap<>();
+    private final LocalDate today;
     private long sections;
     private Register.@Nullable Address previous;
 
     /** @param givenCompound for the rows that name none; may be empty */
     RegisterReader(
-            DoorResolver doors, String givenCompound, ColumnChoices choices, Findings findings, MemoryBudget budget) {
+            DoorResolver doors,
+            String givenCompound,
+            ColumnChoices choices,
+            Findings findings,
+            MemoryBudget budget,
+            LocalDate today) {
+        this.today = today;
         this.budget = budget;
         this.doors = doors;
         this.choices = choices;
@@ -85,7 +96,7 @@ final class RegisterReader {
             findings.add(Kind.NO_ROWS, "", 0, "");
         }
         households.replaceAll((address, occupants) -> Occupant.joinByName(occupants));
-        return new Register(households);
+        return new Register(households, gone);
     }
 
     private Stream<Table> tablesOf(Sheet sheet) {
@@ -181,7 +192,7 @@ final class RegisterReader {
                 continue;
             }
             try {
-                List<Occupant> occupants = occupantsOf(row, columns, width, report);
+                People occupants = occupantsOf(row, columns, width, report);
                 if (addresses.hasAddress(row) || !occupants.isEmpty()) {
                     Register.Address flat =
                             add(addresses.read(row, section.address, report), section, occupants, report);
@@ -209,7 +220,7 @@ final class RegisterReader {
         for (Sheet.Row row : table.rows()) {
             BiConsumer<Kind, String> report = reporter(table, row);
             try {
-                List<Occupant> occupants = occupantsOf(row, columns, width, report);
+                People occupants = occupantsOf(row, columns, width, report);
                 Set<Register.Address> flats = keys.flatsOf(key, row, columns.cell(row, Meaning.NAME));
                 flats.forEach(flat -> add(flat, occupants));
                 report.accept(flats.isEmpty() ? Kind.UNKNOWN_KEY : Kind.JOINED_BY_KEY, key.name());
@@ -223,13 +234,12 @@ final class RegisterReader {
         return table.sheet().delimited() ? table.width() : Integer.MAX_VALUE;
     }
 
-    private static List<Occupant> occupantsOf(
-            Sheet.Row row, RegisterColumns columns, int width, BiConsumer<Kind, String> report) {
+    private People occupantsOf(Sheet.Row row, RegisterColumns columns, int width, BiConsumer<Kind, String> report) {
         require(row.cells().stream().skip(width).allMatch(String::isEmpty), Kind.STRAY_SEPARATOR, "");
         if (row.hidden()) {
             report.accept(Kind.HIDDEN_ROW, "");
         }
-        return OccupantReader.read(row, columns, report);
+        return OccupantReader.read(row, columns, today, report);
     }
 
     private BiConsumer<Kind, String> reporter(Table table, Sheet.Row row) {
@@ -314,7 +324,7 @@ final class RegisterReader {
     }
 
     private Register.Address add(
-            WrittenAddress written, Section section, List<Occupant> occupants, BiConsumer<Kind, String> report) {
+            WrittenAddress written, Section section, People occupants, BiConsumer<Kind, String> report) {
         String compound = written.compound().isEmpty() ? compoundOf(section) : written.compound();
         if (written.compound().isEmpty()) {
             report.accept(Kind.ASSUMED_COMPOUND, compound);
@@ -334,15 +344,21 @@ final class RegisterReader {
         return address;
     }
 
-    private void add(Register.Address address, List<Occupant> occupants) {
+    private void add(Register.Address address, People occupants) {
         budget.take(households.containsKey(address) ? 0 : FLAT_BYTES);
-        occupants.forEach(each -> budget.take(PERSON_BYTES
-                + (long) DETAIL_BYTES
-                        * (each.phones().size()
-                                + each.tags().size()
-                                + each.vehicles().plates().size()
-                                + each.vehicles().bays().size())));
-        households.computeIfAbsent(address, key -> new ArrayList<>()).addAll(occupants);
+        occupants
+                .present()
+                .forEach(each -> budget.take(PERSON_BYTES
+                        + (long) DETAIL_BYTES
+                                * (each.phones().size()
+                                        + each.tags().size()
+                                        + each.vehicles().plates().size()
+                                        + each.vehicles().bays().size())));
+        households.computeIfAbsent(address, key -> new ArrayList<>()).addAll(occupants.present());
+        for (String name : occupants.gone()) {
+            budget.take(PERSON_BYTES);
+            gone.computeIfAbsent(address, key -> new HashSet<>()).add(name);
+        }
     }
 
     /** Several sheets or headings may be several compounds, so the directory's only one is not assumed for them. */

@@ -3,6 +3,7 @@ package org.bandeng.directory.register;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,7 +35,13 @@ class PropertyExportTest {
                                 .rows()))
                 .toList();
         DoorResolver doors = new DoorResolver(new KnownPlaces(new PlaceDirectory(List.of())), Set.of());
-        return new RegisterReader(doors, "梅园", new ColumnChoices(List.of()), findings, new MemoryBudget())
+        return new RegisterReader(
+                        doors,
+                        "梅园",
+                        new ColumnChoices(List.of()),
+                        findings,
+                        new MemoryBudget(),
+                        LocalDate.of(2026, 11, 24))
                 .read(sheets).households().entrySet().stream()
                         .map(flat -> flat.getKey().door().names().get(1)
                                 + flat.getKey().room()

@@ -3,6 +3,7 @@ package org.bandeng.directory.register;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -43,7 +44,8 @@ class RegisterReaderTest {
                         "",
                         choices,
                         findings,
-                        new MemoryBudget())
+                        new MemoryBudget(),
+                        LocalDate.of(2026, 11, 24))
                 .read(sheets);
     }
 
@@ -270,5 +272,41 @@ class RegisterReaderTest {
         assertThat(choices.questions())
                 .extracting(ColumnChoices.Question::header)
                 .containsExactly("坐落", "当家人");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            迁出时间, 2025-03-01, MOVED_OUT
+            迁出日期, 2026/11/24 0:00, MOVED_OUT
+            搬离时间, 2025年3月, MOVED_OUT
+            退租日期, 2025.3.1, MOVED_OUT
+            搬出时间（年月日）, 20250301, MOVED_OUT
+            死亡日期, 2019, MOVED_OUT
+            迁出时间, 2026-11-25, MOVES_OUT_LATER
+            迁出时间, 2026年11月, MOVES_OUT_LATER
+            迁出时间, 1900-01-01, UNREADABLE_MOVE_OUT
+            迁出时间, 2025-02-30, UNREADABLE_MOVE_OUT
+            迁出时间, 01/12/2026, UNREADABLE_MOVE_OUT
+            迁出时间, 至今, UNREADABLE_MOVE_OUT
+            户口迁出时间, 2025-03-01, OTHER_COLUMN
+            迁入时间, 2025-03-01, OTHER_COLUMN
+            """)
+    void leavesOutWhoeverHasMovedOut(String header, String cell, Kind told) {
+        Register register = read("房号,姓名,%s\n3-2-101,李四,\n,张三,%s".formatted(header, cell));
+
+        assertThat(register.people()).isEqualTo(told == Kind.MOVED_OUT ? 1 : 2);
+        assertThat(findings.notes()).extracting(Findings.Finding::kind).contains(told);
+        assertThat(Register.fromText(register.toText())).isEqualTo(register);
+    }
+
+    @Test
+    void theEndOfALeaseKeepsTheOwner() {
+        assertThat(lines(read("房号,业主,租户姓名,退租时间\n3-2-101,张三,李四,2025-03-01\n3-2-102,王五,,2025-03-01")))
+                .containsExactly("翠竹苑3号楼2单元101 张三[][]", "翠竹苑3号楼2单元102 王五[][]");
+    }
+
+    @Test
+    void aNumberWithoutANameMovesOutToo() {
+        assertThat(lines(read("房号,电话,迁出时间\n3-2-101,13800000001,2025-03-01"))).containsExactly("翠竹苑3号楼2单元101");
     }
 }

@@ -66,3 +66,38 @@ stories:
         does: [HandOver]
         bot:
           - 这句话我没看明白，已经记下，转给工作人员了，他们看到后会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。
+
+  - case: 搬走了，问准了才删住址
+    home: 3号楼2单元
+    turns:
+      - resident: 我搬走了
+        bot: [/不住我们社区了吗/]
+      - resident: 不是
+        bot: [/住址和通知都不变/]
+      - resident: 房子卖了不住这儿了
+        bot: [/不住我们社区了吗/]
+      - resident: 好的
+        bot: [/不住我们社区了吗/]
+      - resident: 是
+        does: [MoveAway]
+        bot: [/住址删了/]
+
+  - case: 搬到社区外面，不再问住几号楼
+    home: 3号楼2单元
+    turns:
+      - resident: 我搬家了
+        bot: [/几号楼/]
+      - resident: 搬到上海了
+        bot: [/不住我们社区了吗/]
+      - resident: 是的
+        does: [MoveAway]
+        bot: [/住址删了.*顺利。$/]
+
+  - case: 搬走时说的别的话，有人看
+    turns:
+      - resident: 不住这了 新房主姓宋
+        does: [HandOver]
+        bot: [/转给工作人员/, /不住我们社区了吗/]
+      - resident: 是
+        does: [MoveAway]
+        bot: [/住址删了/]

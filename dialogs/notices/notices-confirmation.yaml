@@ -44,6 +44,13 @@ relocate-words: 改/改吧/改一下/改过来/要改/对改一下/好/好的/�
 relocate-ask: 编号 {ticket.number}（{ticket.title}）的地点改成{place}？要改请回复“是”，不改请回复“不是”。
 relocate-ask-again: 要把编号 {ticket.number} 改到{place}吗？要改请回复“是”，不改请回复“不是”。
 relocate-denied: 好的，地点不改。那里要是另有事，告诉我在哪里、怎么了就行。
+# 居民说自己搬走了。回答“是”才删住址、停通知。
+move-away-words: 搬走了/我搬走了/已经搬走了/我已经搬走了/搬了/不住了/不住这儿了/不住这里了
+move-away-ask: 您是已经搬走、不住我们社区了吗？是的话回复“是”，我删掉住址，不再发通知；还住社区里，请回复“不是”。
+move-away-passed-on: 您的话我转给工作人员了。
+move-away-done: 好的，住址删了，社区通知、停水停电和投票都不再发给您。您报过的事有了进展，还会告诉您。哪天搬回来，回复“换地址”就行。祝您一切顺利。
+move-away-denied: 好的，住址和通知都不变。换了楼请回复“换地址”；只是不想收通知，回复“退订”。
+move-away-unanswered: 没听准您的意思，住址和通知先不变。要找工作人员，请回复“人工”。
 phone-saved: 您的电话 {phone} 记下了，联系您就打这个号。
 phone-noted: 您的电话 {phone} 记下了，办编号 {ticket.number} 的人看得到。
 danger-ask: 有危险请马上打 {phone}，着火、漏气就先离开。现在有没有人有危险？有请回复“是”，我马上叫人；没有请回复“不是”。

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param isErased whether their personal data was erased, leaving only their tickets
  * @param withStaffSince when staff took over the conversation; null while the bot answers
  * @param writesEnglish whether their last sentence was English
+ * @param movedAway whether they have left the community, and have given no address since
  */
 public record Resident(
         ResidentId id,
@@ -23,7 +24,8 @@ public record Resident(
         String homeRoom,
         @Nullable Instant withStaffSince,
         boolean isErased,
-        boolean writesEnglish) {
+        boolean writesEnglish,
+        boolean movedAway) {
 
     public boolean isWithStaff() {
         return withStaffSince != null;

@@ -18,7 +18,7 @@ public class ResidentRepository {
 
     /** The columns of a {@link Resident}. */
     public static final String COLUMNS =
-            " id, open_id, account, followed, home_id, home_room, with_staff_since, erased_at is not null as is_erased, writes_english ";
+            " id, open_id, account, followed, home_id, home_room, with_staff_since, erased_at is not null as is_erased, writes_english, moved_away ";
 
     /** SQL condition for residents who can receive messages: they have WeChat or 企业微信, and are not erased. */
     public static final String IN_WECHAT =
@@ -83,17 +83,23 @@ public class ResidentRepository {
     public Flux<ResidentId> followersWithin(@Nullable PlaceId place) {
         return sql.query(ResidentId.class, """
                 select id from resident
-                where followed and erased_at is null and ($1::bigint is null or home_id in (select places_within($1)))""", new Object[] {place});
+                where followed and not moved_away and erased_at is null and ($1::bigint is null or home_id in (select places_within($1)))""", new Object[] {place});
     }
 
     /** Returns those of the given residents who follow the account and live in a scope. */
     public Flux<ResidentId> followersAmong(List<ResidentId> residents, Scope scope) {
         return sql.query(
                 ResidentId.class,
-                "select id from resident where id = any($1::bigint[]) and followed and ($2 or home_id = any($3))",
+                "select id from resident where id = any($1::bigint[]) and followed and not moved_away and ($2 or home_id = any($3))",
                 residents,
                 scope.isEverywhere(),
                 scope.ids());
+    }
+
+    /** Returns those of the given residents who have left the community. */
+    public Flux<ResidentId> movedAwayAmong(List<ResidentId> residents) {
+        return sql.query(
+                ResidentId.class, "select id from resident where id = any($1::bigint[]) and moved_away", residents);
     }
 
     /** Returns the residents whose conversation has been handed over to staff. */
@@ -134,9 +140,14 @@ public class ResidentRepository {
         return sql.execute("update resident set writes_english = $2 where id = $1", id, writesEnglish);
     }
 
-    /** Stores the resident's home address. */
+    /** Stores the resident's home address. Whoever had moved away is back. */
     public Mono<Void> updateHome(ResidentId id, PlaceId home, String room) {
-        return sql.execute("update resident set home_id = $1, home_room = $2 where id = $3", home, room, id);
+        return sql.execute(
+                "update resident set home_id = $1, home_room = $2, moved_away = false where id = $3", home, room, id);
+    }
+
+    Mono<Void> markMovedAway(ResidentId id) {
+        return sql.execute("update resident set home_id = null, home_room = '', moved_away = true where id = $1", id);
     }
 
     /** Schedules the erasure of the resident's data. It is cancelled if the resident returns earlier. */
@@ -171,6 +182,6 @@ public class ResidentRepository {
         return sql.execute("""
                 with unlinked as (update staff set resident_id = null where resident_id = $1)
                 update resident set open_id = 'erased-' || id, account = '', followed = false, with_staff_since = null, last_message_at = null,
-                    home_id = null, home_room = '', writes_english = false, name = '', phone = null, phone_hash = null, erase_at = null, erased_at = $2 where id = $1""", id, clock.instant());
+                    home_id = null, home_room = '', writes_english = false, moved_away = false, name = '', phone = null, phone_hash = null, erase_at = null, erased_at = $2 where id = $1""", id, clock.instant());
     }
 }

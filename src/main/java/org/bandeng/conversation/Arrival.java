@@ -43,7 +43,7 @@ public record Arrival(
                    coalesce(nullif(given.account, ''), sender.account, '') as account,
                    given.follows or coalesce(sender.followed, false) as followed, sender.home_id,
                    coalesce(sender.home_room, '') as home_room, sender.with_staff_since, false as is_erased,
-                   coalesce(sender.writes_english, false) as writes_english,
+                   coalesce(sender.writes_english, false) as writes_english, coalesce(sender.moved_away, false) as moved_away,
                    coalesce(sender.name, '') as name, sender.phone, sender.xmin::text as resident_version,
                    nextval('message_id_seq') as message_id, case when given.has_media then nextval('media_id_seq') end as media,
                    exists (select 1 from message where dedup_key = given.key offset 0) as duplicate,

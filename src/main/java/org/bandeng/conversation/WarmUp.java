@@ -33,7 +33,7 @@ class WarmUp {
     private static final AtomicBoolean DONE = new AtomicBoolean();
 
     private static final Resident NOBODY =
-            new Resident(new ResidentId(0), new OpenId("nobody"), "", true, null, "", null, false, false);
+            new Resident(new ResidentId(0), new OpenId("nobody"), "", true, null, "", null, false, false, false);
 
     private final PublishedDialogs dialogs;
     private final PlaceRepository places;

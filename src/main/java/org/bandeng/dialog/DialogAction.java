@@ -184,4 +184,7 @@ public sealed interface DialogAction {
      * @param placeText the place as text, with the room if one was given
      */
     record BindHome(String place, String placeText) implements DialogAction {}
+
+    /** Deletes the home address of a resident who has left the community. Outcome: empty. */
+    record MoveAway() implements DialogAction {}
 }

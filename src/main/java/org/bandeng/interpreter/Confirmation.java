@@ -49,7 +49,9 @@ public record Confirmation(
         /** Whether an assignee's words were meant as a command. */
         WORK,
         /** Whether to move a ticket to the place that the words name. */
-        RELOCATE
+        RELOCATE,
+        /** Whether the sender has left the community. */
+        MOVE_AWAY
     }
 
     /** Returns whether it asks somebody who may harm themselves about danger. */

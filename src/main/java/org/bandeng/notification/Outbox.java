@@ -161,7 +161,7 @@ public class Outbox {
         String kind = notification.choices().isEmpty() ? "text" : "menu";
         return sql.update(
                         """
-                        with known as (select id from resident where id = any(:residents) and %s
+                        with known as (select id from resident where id = any(:residents) and %s and not (:local and moved_away)
                     and not (:unasked and exists (select 1 from opt_out where resident_id = resident.id)) for key share),
                         written as (
                             insert into message (resident_id, direction, author, kind, content, choices, notice, facts, created_at,
@@ -189,6 +189,7 @@ public class Outbox {
                                 .with("notice", notice.name())
                                 .with("facts", json.writeValueAsString(notice.facts()))
                                 .with("unasked", unasked)
+                                .with("local", bystanders || unasked)
                                 .with("expires", unasked ? expires : notice.expiresAt())
                                 .with("now", clock.instant()))
                 .filter(rows -> rows > 0)

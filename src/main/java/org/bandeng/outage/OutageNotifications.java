@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.bandeng.activity.Audience;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.Utility;
 import org.bandeng.data.DueJob;
 import org.bandeng.notification.NotificationService;
@@ -46,6 +48,7 @@ public class OutageNotifications {
     private final OutageNotices notices;
     private final NotificationService notifications;
     private final Receipts receipts;
+    private final ResidentRepository residents;
     private final PlaceRepository places;
     private final BroadcastHours hours;
     private final TransactionalOperator transaction;
@@ -67,7 +70,19 @@ public class OutageNotifications {
     Mono<Void> tell(Outage outage, OutageNews event, String note) {
         return receipts.withdraw(OutageNews.NOTICES, outage.id(), null)
                 .then(ruleFor(outage))
-                .flatMap(rule -> send(outage, rule.after(event), note, expiryOf(outage)));
+                .flatMap(rule -> residents
+                        .movedAwayAmong(unaffected(rule.own()))
+                        .collectList()
+                        .map(gone -> without(gone, rule.after(event))))
+                .flatMap(messages -> send(outage, messages, note, expiryOf(outage)));
+    }
+
+    private static Map<OutageRule.Message, List<ResidentId>> without(
+            List<ResidentId> gone, Map<OutageRule.Message, List<ResidentId>> messages) {
+        Map<OutageRule.Message, List<ResidentId>> rest = new HashMap<>(messages);
+        rest.replaceAll((message, all) ->
+                all.stream().filter(each -> !gone.contains(each)).toList());
+        return rest;
     }
 
     @DueJob

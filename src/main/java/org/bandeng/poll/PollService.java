@@ -97,7 +97,7 @@ public class PollService {
         if (poll.audience() == Poll.Audience.SAMPLE) {
             return polls.sample(poll)
                     .hasElement(resident.id())
-                    .filter(drawn -> !drawn)
+                    .filter(drawn -> !drawn || resident.movedAway())
                     .map(no -> Outcome.NOT_ASKED);
         }
         if (poll.audience() == Poll.Audience.MEETING) {
@@ -105,7 +105,7 @@ public class PollService {
         }
         boolean known = poll.audience() == Poll.Audience.HOMES
                 ? Household.isKnown(resident, directory)
-                : poll.placeId() == null || resident.home() != null;
+                : (poll.placeId() == null && !resident.movedAway()) || resident.home() != null;
         if (!known) {
             return Mono.just(Outcome.ADDRESS_NEEDED);
         }
@@ -126,7 +126,11 @@ public class PollService {
                     List<Integer> changed = poll.apply(options, earlier.options());
                     return resident.id().equals(earlier.residentId()) && earlier.ballotId() != null
                             ? polls.changeVote(earlier, changed).thenReturn(new Vote(Outcome.COUNTED, changed))
-                            : Vote.refused(Outcome.HOME_HAS_VOTED);
+                            : deleteIfMovedAway(earlier)
+                                    .flatMap(deleted -> deleted
+                                            ? polls.addVote(poll, household, resident.id(), ballot)
+                                                    .thenReturn(new Vote(Outcome.COUNTED, ballot.options()))
+                                            : Vote.refused(Outcome.HOME_HAS_VOTED));
                 })
                 .switchIfEmpty(isNoFlat(poll, resident.home(), resident.homeRoom())
                         .filter(missing -> missing)
@@ -137,6 +141,15 @@ public class PollService {
                                         .thenReturn(new Vote(Outcome.COUNTED, ballot.options()))
                                 : Vote.refused(Outcome.FULL)));
     }
+    /** The ballot of somebody who has moved away counts only until their former home votes again. */
+    private Mono<Boolean> deleteIfMovedAway(PollRepository.Voter earlier) {
+        return Mono.justOrEmpty(earlier.residentId())
+                .flatMap(residents::find)
+                .filter(voter -> voter.movedAway() && earlier.ballotId() != null)
+                .delayUntil(voter -> polls.deleteVote(earlier))
+                .hasElement();
+    }
+
     /**
      * Records a home's paper ballot.
      *

@@ -166,7 +166,16 @@ final class OfflineConversation {
     private MessageContext context(String text, Surroundings around) {
         return new MessageContext(
                 new Resident(
-                        new ResidentId(0), new OpenId("simulated"), "", true, null, "", null, false, writesEnglish),
+                        new ResidentId(0),
+                        new OpenId("simulated"),
+                        "",
+                        true,
+                        null,
+                        "",
+                        null,
+                        false,
+                        writesEnglish,
+                        false),
                 state,
                 new InboundMessage.Content.Text(text, ""),
                 1,

@@ -264,6 +264,58 @@ class HouseholdsIT extends EmptyOffice {
     }
 
     @Test
+    void whoeverMovesAwayGivesUpFlatAndVote() throws Exception {
+        generate("归雁居", "buildings=1", "units=1", "floors=1", "flats=2");
+        long poll = poll("归雁居", 50);
+        String flat = flat("归雁居1号楼1单元", "101");
+        TestResident seller = livingAt("归雁居1号楼1单元101");
+        admin.fillIn(page(flat), flat + "/confirm");
+        votes(seller, poll);
+
+        seller.says("房子卖了不住这儿了");
+        assertThat(resident(seller).home()).isNotNull();
+        seller.says("是");
+
+        assertThat(page(flat).select("#links li")).isEmpty();
+        assertThat(votes(seller, poll)).isEqualTo(PollService.Outcome.ADDRESS_NEEDED);
+        assertThat(votes(livingAt("归雁居1号楼1单元101"), poll)).isEqualTo(PollService.Outcome.COUNTED);
+        assertThat(program.value("select count(*) from poll_ballot where poll_id = " + poll))
+                .isEqualTo(1L);
+        seller.says("我住归雁居1号楼1单元101");
+        assertThat(resident(seller).movedAway()).isFalse();
+        assertThat(page(flat).text()).doesNotContain("工作人员确认");
+    }
+
+    @Test
+    void onlyAnAddressThatStaffSawIsEmptied() throws Exception {
+        TestResident tenant = TestResident.of(program);
+        tenant.says("换地址");
+        String card = "/inbox/residents/" + resident(tenant).id().value();
+        Document stale = page(card);
+        tenant.says("翠竹苑6号楼1单元301");
+        admin.fillIn(stale, card + "/contact", "name=小陶");
+        assertThat(resident(tenant).home()).isNotNull();
+
+        admin.fillIn(page(card), card + "/contact", "place=");
+
+        assertThat(resident(tenant).home()).isNull();
+        assertThat(page(card).select("#moved-away").text()).contains("已搬走");
+    }
+
+    @Test
+    void aSecondImportDeletesWhoeverHasMovedOut() throws Exception {
+        imports("住址,姓名\n迎春里1栋1单元101,陶一、陶二、陶三、陶四\n");
+        String later = "住址,姓名,迁出时间\n迎春里1栋1单元101,陶一,2020-03-01\n,陶二,2099-01-01\n,陶三,2019-01-01\n,陶三,\n";
+        assertThat(preview(later).select("#removed").text()).contains("有 1 个人", "101 陶一");
+
+        imports(later);
+
+        assertThat(page(flat("迎春里1栋1单元", "101")).text())
+                .contains("陶二", "陶三", "陶四")
+                .doesNotContain("陶一");
+    }
+
+    @Test
     void rolesAndAreasLimitTheRegister() throws Exception {
         imports("住址,姓名,电话\n翠竹苑7号楼1单元101,沈一,13800000031\n翠竹苑7号楼2单元101,沈二,13800000032\n");
         String own = flat("翠竹苑7号楼1单元", "101");

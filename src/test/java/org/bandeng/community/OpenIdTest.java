@@ -29,7 +29,7 @@ class OpenIdTest {
     @Test
     void aLoggedResidentDoesNotShowTheId() {
         Resident resident =
-                new Resident(new ResidentId(1), new OpenId(REAL), "gh_1", true, null, "", null, false, false);
+                new Resident(new ResidentId(1), new OpenId(REAL), "gh_1", true, null, "", null, false, false, false);
 
         assertThat(resident.toString()).doesNotContain(REAL);
     }

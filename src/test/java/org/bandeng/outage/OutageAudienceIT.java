@@ -6,8 +6,17 @@ import static org.awaitility.Awaitility.await;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.TownStories;
+import org.bandeng.community.StaffId;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
+import org.bandeng.notification.Outbox;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketService;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -184,6 +193,66 @@ class OutageAudienceIT extends TownStories {
 
         hears(auntLi, "提前结束了");
         assertThat(heard(auntLi, "outage").get(0)).contains("提前结束了");
+    }
+
+    @Test
+    void whoeverHasMovedAwayHearsOnlyOfOwnTickets() throws Exception {
+        TestResident tenant = livingAt("1号楼2单元102");
+        TicketNumber lamp = tenant.reports("1号楼2单元我家门口的灯坏了");
+        String before = water("end=12:00", at("1号楼"));
+        hears(tenant, "停水通知");
+        tenant.says("我搬走了");
+        assertThat(tenant.says("是")).contains("住址删了");
+
+        sends(before, "/restore");
+        water("end=18:00", at("1号楼"));
+        Notice toAll =
+                Notice.of("announcement").with("number", 0).with("text", "周六灭蚊").with("time", today());
+        program.bean(Outbox.class)
+                .putAll(
+                        List.of(ticket(lamp).resident()),
+                        program.bean(NotificationService.class).render(toAll),
+                        true)
+                .block();
+        Actor repairer = Actor.staff(new StaffId(Long.parseLong(staffId("赵师傅"))));
+        for (TicketAction action : List.of(TicketAction.ACCEPT, TicketAction.RESOLVE)) {
+            program.bean(TicketService.class)
+                    .change(lamp, TicketCommand.of(action, repairer, "换了灯泡"))
+                    .block();
+        }
+
+        hears(tenant, "换了灯泡");
+        assertThat(heard(tenant, "announcement")).isEmpty();
+        assertThat(written(tenant)).containsExactly("outage-announced");
+        tenant.says("换地址");
+        tenant.says("1号楼2单元102");
+        hears(tenant, "18:00");
+    }
+
+    @Test
+    void movingAwayDropsAWaitingNotice() throws Exception {
+        TestResident tenant = livingAt("1号楼2单元202");
+        closeWindow(tenant);
+        weChat.answers(TEMPLATE, 43101, "user refuse to accept the msg");
+        water("end=18:00", at("1号楼"));
+        awaitHeld(tenant, 1);
+
+        sends("/inbox/residents/" + idOf(tenant), "/contact", "place=");
+
+        assertThat(written(tenant)).isEmpty();
+    }
+
+    @Test
+    void aReleasedNoticeLeavesTheMoveConfirmable() throws Exception {
+        TestResident tenant = livingAt("1号楼2单元302");
+        closeWindow(tenant);
+        weChat.answers(TEMPLATE, 43101, "user refuse to accept the msg");
+        water("end=18:00", at("1号楼"));
+        awaitHeld(tenant, 1);
+        tenant.says("我搬走了");
+        hears(tenant, "停水通知");
+
+        assertThat(tenant.says("是")).contains("住址删了");
     }
 
     private String water(String... typed) throws Exception {

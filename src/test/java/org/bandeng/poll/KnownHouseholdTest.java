@@ -41,7 +41,7 @@ class KnownHouseholdTest {
 
     private static boolean isKnown(@Nullable PlaceId home, String room) {
         return Household.isKnown(
-                new Resident(new ResidentId(1), new OpenId("o1"), "gh_1", true, home, room, null, false, false),
+                new Resident(new ResidentId(1), new OpenId("o1"), "gh_1", true, home, room, null, false, false, false),
                 DIRECTORY);
     }
 

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.MoveAwayListener;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceListener;
 import org.bandeng.community.ResidentId;
@@ -18,7 +19,7 @@ import reactor.core.publisher.Mono;
 /** Stores flats, and which residents staff have confirmed in them. */
 @Repository
 @RequiredArgsConstructor
-public class FlatRepository implements PersonalDataStore, PlaceListener {
+public class FlatRepository implements PersonalDataStore, PlaceListener, MoveAwayListener {
 
     private static final String CLAIMS = """
             select id, name, home_id, home_room, followed, coalesce(phone_hash, '') as phone_hash, flat_id as confirmed_flat,
@@ -132,6 +133,11 @@ public class FlatRepository implements PersonalDataStore, PlaceListener {
 
     public Mono<Void> withdrawConfirmation(ResidentId resident) {
         return erase(resident.value());
+    }
+
+    @Override
+    public Mono<Void> movedAway(ResidentId resident) {
+        return withdrawConfirmation(resident);
     }
 
     /** The register stays: it is the office's own record, and anybody can type a neighbour's address and number. */

@@ -76,6 +76,7 @@ public record CommandSummary(
             entry(GeneralCommand.AnswerQuestions.class, Verb.ASK),
             entry(GeneralCommand.AnswerIfKnown.class, Verb.ASK),
             entry(GeneralCommand.SetHome.class, Verb.SET_HOME),
+            entry(GeneralCommand.MoveAway.class, Verb.SET_HOME),
             entry(GeneralCommand.SetContact.class, Verb.SET_CONTACT),
             entry(GeneralCommand.RequestPerson.class, Verb.REQUEST_PERSON),
             entry(GeneralCommand.ReturnToBot.class, Verb.RETURN_TO_BOT),
@@ -126,6 +127,7 @@ public record CommandSummary(
                     case WITHDRAW -> Verb.WITHDRAW;
                     case SOLVED -> Verb.FIXED;
                     case RESTORE -> Verb.RESTORE;
+                    case MOVE_AWAY -> Verb.SET_HOME;
                     case ABANDON -> Verb.CANCEL;
                     case DANGER -> Verb.RAISE_ALARM;
                     case STILL_DANGER -> Verb.NO_DANGER;

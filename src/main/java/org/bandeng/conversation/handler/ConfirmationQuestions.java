@@ -31,7 +31,9 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
      */
     Mono<TurnResult> ask(Decision.Confirm confirm, Situation situation, TurnResult before, MessageContext context) {
         Confirmation asked = confirm.question().withMessageId(context.messageId());
-        boolean ends = asked.kind() == Confirmation.Kind.WITHDRAW || asked.kind() == Confirmation.Kind.SOLVED;
+        boolean ends = asked.kind() == Confirmation.Kind.WITHDRAW
+                || asked.kind() == Confirmation.Kind.SOLVED
+                || asked.kind() == Confirmation.Kind.MOVE_AWAY;
         // A resident can answer only one question, and a new report needs its answer more.
         boolean reportAsks = ends
                 && !confirm.commands().isEmpty()
@@ -63,6 +65,7 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                         texts.render(
                                 asked.isAboutCrisis(texts) ? "danger-unanswered-crisis" : "danger-unanswered",
                                 phone(asked, texts)));
+            case MOVE_AWAY -> dialogs.say(context, texts.render("move-away-unanswered", Map.of()));
             case WORK -> dialogs.say(context, texts.render("unanswered-work", Map.of()));
             case WITHDRAW, SOLVED, RESTORE, STILL_DANGER, TODAY, REPAIR, RELOCATE -> {
                 String notice =
@@ -84,7 +87,7 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
         return switch (confirm.question().kind()) {
             case WITHDRAW, SOLVED, STILL_DANGER, RELOCATE -> true;
             case TODAY -> confirm.commands().stream().allMatch(ConfirmationQuestions::notesNothing);
-            case RESTORE, ABANDON, DANGER, WORK, REPAIR -> false;
+            case RESTORE, ABANDON, DANGER, WORK, REPAIR, MOVE_AWAY -> false;
         };
     }
 
@@ -101,6 +104,9 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
         }
         if (asked.kind() == Confirmation.Kind.DANGER) {
             return texts.part(ReplyPart.Kind.QUESTION, "danger-ask", phone(asked, texts));
+        }
+        if (asked.kind() == Confirmation.Kind.MOVE_AWAY) {
+            return texts.part(ReplyPart.Kind.QUESTION, "move-away-ask", Map.of());
         }
         if (asked.kind() == Confirmation.Kind.ABANDON) {
             return texts.part(

@@ -3,6 +3,7 @@ package org.bandeng.conversation.handler;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.conversation.DialogActionExecutor;
@@ -35,6 +36,7 @@ public class GeneralHandlers implements CommandHandlers {
                         .then(Mono.defer(() -> dialogs.runTurn(
                                 context.withoutSideQuestion(),
                                 DialogHandlers.start("address", command.words(), context))))),
+                CommandHandler.of(GeneralCommand.MoveAway.class, (command, context) -> moveAway(context)),
                 CommandHandler.of(GeneralCommand.SetContact.class, this::setContact),
                 CommandHandler.of(GeneralCommand.ReturnToBot.class, this::returnToBot),
                 CommandHandler.of(GeneralCommand.LookUpTicket.class, this::lookUp),
@@ -51,6 +53,17 @@ public class GeneralHandlers implements CommandHandlers {
                 ? Mono.empty()
                 : actions.execute(new DialogAction.AddToTicket(ticket, words.text()), context)
                         .then();
+    }
+
+    /** An open question for the new address ends too. */
+    private Mono<TurnResult> moveAway(MessageContext context) {
+        boolean asksAddress = Optional.ofNullable(context.before().dialogState().top())
+                .flatMap(top -> context.release().scripts().named(top.dialog()))
+                .filter(script -> script.isForEvent("address"))
+                .isPresent();
+        MessageContext after = asksAddress ? context.with(context.before().withoutTop()) : context;
+        return actions.execute(new DialogAction.MoveAway(), context)
+                .then(Mono.defer(() -> say("move-away-done", Map.of(), after)));
     }
 
     private Mono<TurnResult> setContact(GeneralCommand.SetContact command, MessageContext context) {

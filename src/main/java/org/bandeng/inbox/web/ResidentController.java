@@ -6,6 +6,7 @@ import org.bandeng.account.AuditLog;
 import org.bandeng.account.StaffUser;
 import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.community.ChangeFeed;
+import org.bandeng.community.MoveAwayService;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -53,6 +54,7 @@ class ResidentController {
     private final NoteRepository notes;
     private final PhoneContacts contacts;
     private final ResidentRepository residents;
+    private final MoveAwayService moves;
     private final HouseholdService households;
     private final PlaceRepository places;
     private final StaffRepository staff;
@@ -111,7 +113,9 @@ class ResidentController {
         ValidationException.require(
                 !form.has("phone") || !PhoneNumber.allIn(phone).isEmpty(), "phone", "phone");
         ValidationException.require(!Mentions.containsMention(room), "invalid", "room");
-        ValidationException.require(room.isEmpty() || form.has("place"), "place", "place");
+        // A card that was opened before the resident gave an address also has an empty field.
+        boolean emptied = form.has("shown-place") && !form.has("place");
+        ValidationException.require(room.isEmpty() || emptied || form.has("place"), "place", "place");
         Place home = form.has("place") ? form.place("place") : null;
         return access.mayCall(form.user(), resident)
                 .filter(may -> may)
@@ -120,6 +124,7 @@ class ResidentController {
                 .then(contacts.contact(resident))
                 .doOnNext(old -> AuditLog.setDetail(exchange, changedFields(old, name, phone)))
                 .then(contacts.update(resident, name, phone))
+                .then(emptied ? moveAway(resident, exchange) : Mono.empty())
                 .then(
                         home == null
                                 ? Mono.empty()
@@ -131,12 +136,15 @@ class ResidentController {
                 .then(refreshAndRedirect(resident, form));
     }
 
+    private Mono<Void> moveAway(ResidentId resident, ServerWebExchange exchange) {
+        return moves.moveAway(resident).doOnSuccess(done -> audit("home", exchange));
+    }
+
     private Mono<Void> updateHome(ResidentId resident, PlaceId home, String room, ServerWebExchange exchange) {
         return residents
                 .find(resident)
                 .filter(old -> !home.equals(old.home()) || !room.equals(old.homeRoom()))
-                .doOnNext(old -> AuditLog.setDetail(
-                        exchange, (AuditLog.detailOf(exchange).strip() + " home").strip()))
+                .doOnNext(old -> audit("home", exchange))
                 .then(residents.updateHome(resident, home, room));
     }
 
@@ -148,9 +156,12 @@ class ResidentController {
                         .filter(link -> link.evidence() != Household.Evidence.OWN_WORD)
                         .delayUntil(link -> households.confirm(resident, home.flat(), link.registeredName())))
                 .switchIfEmpty(ValidationException.error("changed"))
-                .doOnNext(link -> AuditLog.setDetail(
-                        exchange, (AuditLog.detailOf(exchange).strip() + " flat").strip()))
+                .doOnNext(link -> audit("flat", exchange))
                 .then();
+    }
+
+    private static void audit(String field, ServerWebExchange exchange) {
+        AuditLog.setDetail(exchange, (AuditLog.detailOf(exchange).strip() + " " + field).strip());
     }
 
     /** The audit log outlasts an erasure, so it gets no values. */

@@ -49,6 +49,9 @@ public sealed interface GeneralCommand extends Command {
      */
     record SetHome(String ticket, Input.Words words) implements GeneralCommand {}
 
+    /** Confirms that the sender has left the community. No guess gives it. */
+    record MoveAway() implements GeneralCommand {}
+
     /** Gives the sender's name, telephone number or both. */
     record SetContact(String name, String phone, String ticket, Input.Words words) implements GeneralCommand {}
 

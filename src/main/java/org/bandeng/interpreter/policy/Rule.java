@@ -54,6 +54,7 @@ public enum Rule implements Coded {
     TOPIC_SUBJECT(Scope.ALL, TopicSubject::apply),
     UNKNOWN_WORDS(Scope.ALL, UnknownWords::new, UnknownWords::apply),
     UNSURE_WORDS(Scope.GUESSED_MATTER, UnsureWords::new, UnsureWords::apply),
+    MOVE_AWAY(Scope.GUESS, MoveAwayRule::apply),
     ALARM_GUARD(Scope.ALL, AlarmGuard::apply);
 
     /** What a rule applies to. Only a rule for everything touches a decision that raises an alarm. */

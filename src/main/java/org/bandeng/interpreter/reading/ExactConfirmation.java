@@ -112,6 +112,7 @@ public record ExactConfirmation(Situation situation, Message message) {
                 tickets.flatMap(ticket ->
                                 moved(ticket, Clause.of(situation, message).read(asked.words())).stream())
                         .toList();
+            case MOVE_AWAY -> List.of(new GeneralCommand.MoveAway());
             case ABANDON -> List.of(new DialogCommand.Cancel(words));
             case DANGER -> List.of(new AnswerBuilder(situation, message).confirmedAlarm(asked));
             case STILL_DANGER -> List.of(new EmergencyBuilder(situation, message).stillInDanger());

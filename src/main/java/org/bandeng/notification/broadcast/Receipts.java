@@ -21,11 +21,11 @@ public class Receipts {
 
     private final Sql sql;
 
-    /** Returns the followers who live in an area. The whole community includes those without an address. */
+    /** Returns the followers who live in an area. The whole community includes those whose address is unknown. */
     public Flux<ResidentId> followersIn(Scope area) {
         return sql.query(
                 ResidentId.class,
-                "select id from resident where followed and ($1 or home_id = any($2)) and "
+                "select id from resident where followed and not moved_away and ($1 or home_id = any($2)) and "
                         + ResidentRepository.IN_WECHAT,
                 area.isEverywhere(),
                 area.ids());
@@ -44,7 +44,7 @@ public class Receipts {
     private Flux<ResidentId> followers(String home, List<ResidentId> among, Scope area) {
         return sql.query(
                 ResidentId.class,
-                "select id from resident where id = any($1::bigint[]) and followed and %s and %s"
+                "select id from resident where id = any($1::bigint[]) and followed and not moved_away and %s and %s"
                         .formatted(home, ResidentRepository.IN_WECHAT),
                 among,
                 area.ids());

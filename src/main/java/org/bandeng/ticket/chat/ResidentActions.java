@@ -4,6 +4,7 @@ import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.chinese.Markup;
+import org.bandeng.community.MoveAwayService;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.MessageContext;
@@ -23,6 +24,7 @@ class ResidentActions {
 
     private final PhoneContacts contacts;
     private final ResidentRepository residents;
+    private final MoveAwayService moves;
     private final SurveyService surveys;
 
     Mono<Void> saveContact(DialogAction.SaveContact contact, MessageContext context) {
@@ -47,6 +49,10 @@ class ResidentActions {
         return Mono.justOrEmpty(TicketActionExecutor.place(bind.place(), context))
                 .flatMap(place -> residents.updateHome(
                         context.resident().id(), place.id(), roomIn(bind.placeText(), place.fullName())));
+    }
+
+    Mono<Void> moveAway(MessageContext context) {
+        return moves.moveAway(context.sender());
     }
 
     private static String roomIn(String placeText, String placeName) {

@@ -120,6 +120,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 silent(DialogAction.Remark.class, (action, context) -> residentActions.remark(action, context)),
                 silent(DialogAction.HandOver.class, (action, context) -> residentActions.handOver(context)),
                 silent(DialogAction.HandBack.class, (action, context) -> residents.handBack(context.sender())),
+                silent(DialogAction.MoveAway.class, (action, context) -> residentActions.moveAway(context)),
                 silent(DialogAction.BindHome.class, (action, context) -> residentActions.bindHome(action, context)),
                 silent(
                         DialogAction.SaveContact.class,

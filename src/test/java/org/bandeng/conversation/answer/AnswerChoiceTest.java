@@ -68,7 +68,7 @@ class AnswerChoiceTest {
     private static AnswerChoice choice(
             String earlier, String words, Map<String, FoundAnswer> documents, OfficeSettings office) {
         MessageContext context = new MessageContext(
-                new Resident(new ResidentId(1), new OpenId("aunt-li"), "", true, null, "", null, false, false),
+                new Resident(new ResidentId(1), new OpenId("aunt-li"), "", true, null, "", null, false, false, false),
                 StoredConversation.EMPTY,
                 new InboundMessage.Content.Text(words, ""),
                 1,

@@ -27,8 +27,8 @@ class QuotaViewTest {
             """)
     void tellsStaffWhetherAReplyCanArrive(
             boolean erased, boolean follows, int left, String until, String kind, int shownLeft, String shownUntil) {
-        Resident resident =
-                new Resident(new ResidentId(1), new OpenId("o-zhang"), "", follows, null, "", null, erased, false);
+        Resident resident = new Resident(
+                new ResidentId(1), new OpenId("o-zhang"), "", follows, null, "", null, erased, false, false);
         QuotaStatus quota = new QuotaStatus(follows, left, at(until), Map.of(), Set.of());
         assertThat(QuotaView.of(resident, quota, new Times(Clock.fixed(at("11-23 09:00"), SampleTown.ZONE))))
                 .extracting(QuotaView::kind, QuotaView::left, QuotaView::until)

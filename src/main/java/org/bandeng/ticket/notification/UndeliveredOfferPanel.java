@@ -33,7 +33,7 @@ class UndeliveredOfferPanel implements TicketPanel {
                 .flatMap(staff::find)
                 .filterWhen(member ->
                         member.recipient() == null ? links.isSetAside(member.id()) : hasMissedOffer(member, ticket))
-                .map(member -> new Section("ticket/undelivered", member));
+                .map(member -> new Section("ticket/undelivered", member, true));
     }
 
     private Mono<Boolean> hasMissedOffer(StaffMember member, Ticket ticket) {

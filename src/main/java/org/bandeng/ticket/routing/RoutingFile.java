@@ -211,8 +211,7 @@ public final class RoutingFile {
     private Routing.Route route(YamlMap map) {
         map.allowOnly(List.of("for", "places", "urgent", "hours", "level", "role", "accept", "resolve"));
         List<String> wanted = readCategories(map, "for");
-        @Nullable
-        Boolean open = map.optionalText("hours")
+        @Nullable Boolean open = map.optionalText("hours")
                 .map(hours -> {
                     if (!List.of("open", "closed").contains(hours)) {
                         map.problemAt("hours", "\"hours\" must be open or closed");

@@ -75,8 +75,11 @@ class LateTranscriptHandler {
     private Mono<StoredConversation> inTurn(MessageContext given, PendingTranscripts.Due due, String transcript) {
         String text = ((InboundMessage.Content.Text) given.content()).text();
         LateWords words = new LateWords(text, given.isEmergency(MessageText.normalize(text)));
+        boolean confirmsDanger =
+                LateWords.confirmsDanger(text, given.before(), given.release().notices())
+                        && due.question().equals(LateWords.openQuestion(given.before()));
         // A vote or a statement is sealed only as the answer to its question.
-        if (due.confidential() && !words.alarming()) {
+        if (due.confidential() && !words.alarming() && !confirmsDanger) {
             return Mono.empty();
         }
         return pending.complete(due, transcript)
@@ -85,7 +88,7 @@ class LateTranscriptHandler {
                 .flatMap(latest -> {
                     MessageContext context =
                             given.isAskedBy("voice") ? given.with(given.before().withoutTop()) : given;
-                    return latest && words.fit(due.question(), context.before())
+                    return (latest || confirmsDanger) && words.fit(due.question(), context.before())
                             ? answerAsTyped(withBot(context, due))
                             : answerApart(context, words);
                 })

@@ -6,6 +6,7 @@ import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
+import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Situation;
@@ -37,6 +38,10 @@ record LateWords(String text, boolean alarming) {
         return Optional.ofNullable(state.confirmation())
                 .filter(asked ->
                         asked.kind() == Confirmation.Kind.DANGER || asked.kind() == Confirmation.Kind.STILL_DANGER);
+    }
+
+    static boolean confirmsDanger(String text, StoredConversation state, NotificationTexts texts) {
+        return dangerQuestion(state).isPresent() && YesNo.toDanger(text, texts) == YesNo.YES;
     }
 
     /** Returns whether the words still mean what they did when {@code question} was open. A place does, but a yes or a number may not. */

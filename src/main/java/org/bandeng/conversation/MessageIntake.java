@@ -82,7 +82,7 @@ class MessageIntake {
         }
         Mono<String> interruption = laterTexts
                 .publishOn(Schedulers.parallel())
-                .filter(text -> isAboutDanger(state) || alarm.isEmergency(text))
+                .filter(text -> isAboutDanger(text, state) || alarm.isEmergency(text))
                 .concatWith(Mono.never())
                 .next()
                 .then(Mono.error(CancellationException::new));
@@ -98,9 +98,14 @@ class MessageIntake {
                 .defaultIfEmpty(new Taken(message, 0));
     }
 
-    /** The place of a fire, or a yes to the question about danger, says nothing of danger itself. */
-    private boolean isAboutDanger(StoredConversation state) {
-        return hasAlarm(state) || LateWords.dangerQuestion(state).isPresent();
+    /**
+     * The place of a fire, or a yes to the question about danger, says nothing of danger itself. Other words wait, because the
+     * recording may be that yes.
+     */
+    private boolean isAboutDanger(InboundMessage message, StoredConversation state) {
+        return hasAlarm(state)
+                || (message.content().forAnalysis() instanceof InboundMessage.Content.Text typed
+                        && LateWords.confirmsDanger(MessageText.normalize(typed.text()), state, dialogs.notices()));
     }
 
     private boolean hasAlarm(StoredConversation state) {

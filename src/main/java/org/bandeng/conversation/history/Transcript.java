@@ -224,7 +224,7 @@ public class Transcript {
     /**
      * Returns whether the next text can answer a confirmation. After a message from staff or a notification, 是 may answer that
      * one, even if it was written earlier and held. Only a yes to danger still counts then, because a false alarm does less harm.
-     * Held messages do not end the question about moving away: 我搬走了 itself releases them, often after a long silence.
+     * Held announcements do not end the question about moving away: 我搬走了 itself releases them, often after a long silence.
      */
     public Mono<Boolean> isAnswerable(ResidentId resident, Confirmation asked) {
         return sql.queryFirst(
@@ -233,7 +233,8 @@ public class Transcript {
                         select q.created_at > $3 and ($4 or not exists (
                             select 1 from message m left join delivery d on d.message_id = m.id
                             where m.resident_id = $1 and m.direction = 'out' and m.reply_to is distinct from $2
-                                and (m.id > $2 or not $5 and (d.status = 'sending' or d.sent_at >= q.created_at))))
+                                and (m.id > $2 or not ($5 and m.author = 'system' and m.question is null and m.ticket_id is null)
+                                    and (d.status = 'sending' or d.sent_at >= q.created_at))))
                         from message q where q.id = $2""",
                 resident,
                 asked.messageId(),

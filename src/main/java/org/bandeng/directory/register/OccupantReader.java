@@ -32,7 +32,7 @@ final class OccupantReader {
 
     static final Pattern GONE = Pattern.compile("已故|已?(?:去世|过世|死亡|迁出|搬走|搬离|搬出|迁走|退租|退房)");
 
-    private static final Pattern OWNER = Pattern.compile("业主|房主|产权");
+    private static final Pattern OWNER = Pattern.compile("业主|房主|户主|产权");
 
     /** 刘芳（妻）. */
     private static final Pattern REMARKED_NAME = Pattern.compile("([^(（]+)[(（]([^()（）]*)[)）]");
@@ -147,7 +147,7 @@ final class OccupantReader {
         long count = people.stream().filter(person -> !person.name.isEmpty()).count();
         String word =
                 row.cells().stream().filter(GONE.asMatchPredicate()).findFirst().orElse(status);
-        if (!word.isEmpty() && count == 1) {
+        if (!word.isEmpty() && count == 1 && !(lastNamed.owner && word.contains("退"))) {
             leaveOut(lastNamed, word);
         } else if (!word.isEmpty() && count > 1) {
             findings.accept(Kind.SOMEBODY_GONE, word);

@@ -38,7 +38,7 @@ public record Departure(Clause said) {
     private static final Pattern NEW_HOME = Pattern.compile("(?:[搬换改][到去进成回来]|新[地住]址|(?:现在?|还|^我?)住|^在)(.+)");
     private static final Pattern NO_FAULT = Pattern.compile("[卖退]掉|(?:停[水电气]){1,3}(?:的|通知)");
     private static final Pattern DOOR = Pattern.compile("[楼栋幢期号]|单元|对门|隔壁|[0-9]{3}");
-    private static final Pattern NOTICES = Pattern.compile("通知(?!栏)|推送|[地住]址|[发的]消息|(?:别|不[用要]|给我).{0,3}发(?!票)");
+    private static final Pattern NOTICES = Pattern.compile("通知(?!栏)|推送|[地住]址|[发的]消息|(?:别|不[用要]|[还老总]给我).{0,3}发(?!票)");
 
     /** How plainly the words say it. */
     public enum Evidence {
@@ -87,10 +87,10 @@ public record Departure(Clause said) {
     }
 
     private static boolean isOnlyAboutMove(Clause part) {
-        return isAboutNotices(part)
-                || (!part.isQuestion()
-                        && (evidenceIn(part.text(), true) != Evidence.NONE
-                                || (namesNobodyElse(part) && part.problem().isEmpty())));
+        return !part.isQuestion()
+                && (isAboutNotices(part)
+                        || evidenceIn(part.text(), true) != Evidence.NONE
+                        || (namesNobodyElse(part) && part.problem().isEmpty()));
     }
 
     private static boolean isAboutNotices(Clause part) {

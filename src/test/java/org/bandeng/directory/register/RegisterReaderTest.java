@@ -301,6 +301,7 @@ class RegisterReaderTest {
 
     @Test
     void theEndOfALeaseKeepsTheOwner() {
+        assertThat(read("房号,业主,状态\n3-2-101,张三,已退租").people()).isEqualTo(1);
         assertThat(lines(read("房号,业主,租户姓名,退租时间\n3-2-101,张三,李四,2025-03-01\n3-2-102,王五,,2025-03-01")))
                 .containsExactly("翠竹苑3号楼2单元101 张三[][]", "翠竹苑3号楼2单元102 王五[][]");
     }

@@ -39,7 +39,7 @@ class MoveAwayRuleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"我退租了物业押金一直不给退", "我搬走了，物业还不给开发票", "我搬走了，楼道的通知栏玻璃碎一地"})
+    @ValueSource(strings = {"我搬走了，押金收据能给我发一下吗", "我搬走了，收据给我发一份", "我退租了物业押金一直不给退", "我搬走了，物业还不给开发票", "我搬走了，楼道的通知栏玻璃碎一地"})
     void noOtherMatterIsDropped(String text) {
         assertThat(decide("", text).commands()).isNotEmpty();
     }

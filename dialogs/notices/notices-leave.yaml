@@ -33,7 +33,7 @@ work-offered-several: |-
   同事的 {count} 单转给您了。回复“接单”加编号就能接，回复“我的任务”看手上的单。
   {list}
 work-passed-on-several: |-
-  这 {count} 单转走了，您不用办了：
+  这 {count} 单转走了，您不用办了。手上还有哪些，回复“我的任务”看。
   {list}
 work-unassigned-several: |-
   同事转出来的 {count} 单还没有人接，请到收件箱安排：

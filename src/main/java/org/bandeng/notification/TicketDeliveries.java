@@ -17,6 +17,9 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 public class TicketDeliveries {
 
+    /** The fact that lists the ids of the tickets in a summary, one on each line. */
+    public static final String SUMMARIZED = "ticket.ids";
+
     private static final Write<Outdated> CANCEL = Write.change(Outdated.class, """
             update delivery d set status = 'failed', problem = '%s'
             from given join message m on m.ticket_id = ticket and m.notice = any(notices)
@@ -51,6 +54,15 @@ public class TicketDeliveries {
                         when d.status = 'unconfirmed' or d.problem is not null then 'delayed' else 'queued' end as progress
                 from message m join delivery d on d.message_id = m.id
                 where m.ticket_id = any($1::bigint[]) and m.notice = any($2::text[])""", tickets, notices);
+    }
+
+    /** Returns whether the latest summary that has a ticket failed to reach its reader; empty if there is none. */
+    public Mono<Boolean> hasMissedSummary(ResidentId reader, long ticket, String notice) {
+        return sql.queryFirst(Boolean.class, """
+                select d.status <> 'sent' and (d.status in ('held', 'failed', 'unconfirmed') or d.problem is not null)
+                from message m join delivery d on d.message_id = m.id
+                where m.resident_id = $1 and m.notice = $2 and $3 = any(string_to_array(m.facts ->> $4::text, chr(10)))
+                order by m.id desc limit 1""", reader, notice, String.valueOf(ticket), SUMMARIZED);
     }
 
     /** Like {@link #find}, for a ticket that the caller has just opened. Its notifications may not be stored yet. */

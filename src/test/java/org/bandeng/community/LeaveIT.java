@@ -1,6 +1,7 @@
 package org.bandeng.community;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Clock;
 import java.time.LocalDate;
@@ -70,6 +71,12 @@ class LeaveIT extends StaffedOffice {
         assertThat(push(tang.chat(), "12 单转给您")).contains("编号 " + jobs.get(0), "枫林苑1号楼", "还有 2 单", "/r/w/");
         assertThat(noticesTo(tang.chat(), "work-%")).containsExactly("work-offered-several");
         assertThat(noticesTo(lu.chat(), "work-passed%")).containsExactly("work-passed-on-several");
+        String last = "/inbox/tickets/" + jobs.get(11);
+        assertThat(page(last).select("#undelivered")).isEmpty();
+        await().until(() -> !program.rows("""
+                update delivery d set status = 'failed' from message m
+                where m.id = d.message_id and notice = 'work-offered-several' and d.status = 'sent' and content like '%枫林苑%' returning 1""").isEmpty());
+        assertThat(page(last).select("#undelivered").text()).contains("唐师傅");
         tang.chat().says("接单 " + jobs.get(0));
         push(tang.chat(), "楼道灯坏了");
 

@@ -11,6 +11,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
+import org.bandeng.notification.TicketDeliveries;
 import org.bandeng.notification.staff.StaffMessages;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Ticket;
@@ -32,6 +33,10 @@ class SummaryPushes {
     private final TicketViewers viewers;
     private final TicketFormatter formatter;
 
+    static String nameFor(String notice) {
+        return notice + "-several";
+    }
+
     /** Sends the summary that stands for a notice about each of the tickets. */
     Mono<Void> send(StaffMember member, String notice, List<Ticket> tickets) {
         return Flux.fromIterable(tickets)
@@ -50,7 +55,10 @@ class SummaryPushes {
     private Notice summary(String notice, List<Ticket> tickets) {
         boolean releases = notice.equals(AssigneePushes.PASSED_ON);
         Ticket first = tickets.get(0);
-        Notice summary = Notice.of(notice + "-several")
+        Notice summary = Notice.of(nameFor(notice))
+                .with(
+                        TicketDeliveries.SUMMARIZED,
+                        tickets.stream().map(ticket -> ticket.id().value()).toList())
                 .with("count", tickets.size())
                 .with("list", lines(releases ? "summary-passed-on" : "summary-offered", tickets))
                 .with("summary", first.title())

@@ -45,6 +45,10 @@ class UndeliveredOfferPanel implements TicketPanel {
                 .filter(offer -> offer.residentId().equals(member.recipient()))
                 .sort(Comparator.comparing(offer -> Objects.requireNonNullElse(offer.eventId(), 0L)))
                 .takeLast(1)
-                .any(offer -> offer.progress() == Progress.UNDELIVERABLE || offer.progress() == Progress.DELAYED);
+                .next()
+                .map(offer -> offer.progress() == Progress.UNDELIVERABLE || offer.progress() == Progress.DELAYED)
+                .switchIfEmpty(Mono.justOrEmpty(member.recipient())
+                        .flatMap(reader -> deliveries.hasMissedSummary(
+                                reader, ticket.id().value(), SummaryPushes.nameFor(AssigneePushes.OFFERED))));
     }
 }

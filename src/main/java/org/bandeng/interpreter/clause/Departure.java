@@ -15,12 +15,14 @@ public record Departure(Clause said) {
     private static final List<TextPattern> LEAVING = List.of(
             TextPattern.compile("(?:[搬迁][走离出]|退了?[租房])(?!的.|了一[个点些半])|不租(?=了)"),
             TextPattern.compile("搬(?:家?[到去回]了?)?(?:外[地省]|别的?[处地小社城]|其[他它]|老家|国外)"),
+            TextPattern.compile("搬家?(?:到[^，。,]{2,8}去|去[^，。,]{2,8})(?=了)|不[在再](?!家)[^，。,]{1,8}住(?=了)|不住在?[^院家](?=了)"),
             TextPattern.compile("房子?.{0,6}?(?:卖|过户|退[了掉])|卖了?房"),
             TextPattern.compile("不再?住(?:在?" + HERE + "|(?=了))"),
             TextPattern.compile("不在" + HERE + ".{0,4}?[住区]|不是.{0,6}(?:业主|住户|居民)(?=了)"));
 
     private static final TextPattern MOVING = TextPattern.compile("搬家?[到去回]");
     private static final TextPattern MOVED_HOUSE = TextPattern.compile("搬家");
+    private static final TextPattern DELETE_ADDRESS = TextPattern.compile("[地住]址.?删|删.{0,4}[地住]址");
 
     /** What may stand between the subject and its verb, or before both. */
     private static final List<Pattern> FILLERS = List.of(
@@ -32,7 +34,7 @@ public record Departure(Clause said) {
     private static final Pattern SENDER = Pattern.compile("(?:^|[了啦声下])(?:[我俺咱]们?家?|本人|阿拉)$");
 
     private static final Pattern BEGINS_WITH_SENDER =
-            Pattern.compile("[我俺]们?(?:[是在]|原来|[以之]前)|本人|跟你|说一|谢|感谢|[租合][期同]|.{2,8}原因$");
+            Pattern.compile("[我俺]们?(?:[是在]|原来|[以之]前)|本人|跟你|说一|谢|感谢|[租合][期同约]|.{2,8}原因$");
     private static final Pattern DONE = Pattern.compile("[了啦咯喽哒已]|的$");
     private static final Pattern NOT_FOR_GOOD = Pattern.compile("[吗没][?？]?$|的话|这[几两]天|暂时|[卖搬退][走出]?不");
     private static final Pattern NEW_HOME = Pattern.compile("(?:[搬换改][到去进成回来]|新[地住]址|(?:现在?|还|^我?)住|^在)(.+)");
@@ -51,6 +53,9 @@ public record Departure(Clause said) {
     }
 
     public Evidence evidence() {
+        if (DELETE_ADDRESS.occursIn(said.text()) && MOVED_HOUSE.occursIn(said.text()) && !said.hasAddress()) {
+            return Evidence.STATED;
+        }
         if (!mentionsMove(said) || said.parts().stream().anyMatch(Departure::namesNewHome)) {
             return Evidence.NONE;
         }

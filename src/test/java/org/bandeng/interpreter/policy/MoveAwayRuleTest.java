@@ -17,7 +17,19 @@ class MoveAwayRuleTest {
             "'tickets':[{'ref':'t1','script':'sanitation','words':'楼道堆了杂物','place':'3号楼2单元','told':'2m'}]";
 
     @ParameterizedTest
-    @ValueSource(strings = {"我搬走了", "房子卖了不住这儿了", "已经退租了别再给我发通知", "我是租户已经退租了，把我从通知名单里去掉", "停水停电的不要发给我了，我不住那儿了"})
+    @ValueSource(
+            strings = {
+                "我们全家上个月搬到杭州去了",
+                "我已经不在幸福里住了",
+                "我不住幸福里了",
+                "租约到期，昨天搬出小区了",
+                "你好，我搬家了，去别的区了，麻烦把地址删掉",
+                "我搬走了",
+                "房子卖了不住这儿了",
+                "已经退租了别再给我发通知",
+                "我是租户已经退租了，把我从通知名单里去掉",
+                "停水停电的不要发给我了，我不住那儿了"
+            })
     void onlyAsksWhateverTheGuess(String text) {
         assertThat(ForcedReadings.of("", text).outcomes()).allSatisfy(outcome -> {
             assertThat(outcome.decision().asks(Confirmation.Kind.MOVE_AWAY)).isTrue();
@@ -27,7 +39,18 @@ class MoveAwayRuleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"邻居搬走了垃圾没人清", "把杂物搬走了", "已经搬走了", "房子卖了 搬到9栋了", "我不住那了，换成9号楼1单元203", "我搬走了，老房子着火了"})
+    @ValueSource(
+            strings = {
+                "我搬到5号楼去了",
+                "我把纸箱搬到车库去了",
+                "我家租客不在幸福里住了",
+                "邻居搬走了垃圾没人清",
+                "把杂物搬走了",
+                "已经搬走了",
+                "房子卖了 搬到9栋了",
+                "我不住那了，换成9号楼1单元203",
+                "我搬走了，老房子着火了"
+            })
     void otherWordsAreNoMove(String text) {
         assertThat(decide(CLUTTER, text).asks(Confirmation.Kind.MOVE_AWAY)).isFalse();
     }

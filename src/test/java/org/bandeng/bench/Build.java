@@ -18,6 +18,10 @@ record Build(String name, Path script, Path jar) {
 
     static final Path FOLDER = Path.of("target", "bench", "webhook").toAbsolutePath();
 
+    static Build ofRelease(Path checkout) {
+        return new Build("release", checkout.resolve("bin/start"), checkout.resolve("target/bandeng.jar"));
+    }
+
     /**
      * Starts it on a fresh copy of the demo town, whose staff all have WeChat.
      *

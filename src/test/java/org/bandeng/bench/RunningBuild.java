@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -72,6 +75,19 @@ final class RunningBuild implements AutoCloseable {
                 "jdbc:postgresql://127.0.0.1:%s/%s".formatted(postmaster().get(3), login.get(1)),
                 login.get(1),
                 login.get(0));
+    }
+
+    /** Returns the column {@code name} of a query. */
+    List<String> names(String query) throws IOException, SQLException {
+        try (Connection database = openDatabase();
+                Statement statement = database.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            List<String> names = new ArrayList<>();
+            while (rows.next()) {
+                names.add(rows.getString("name"));
+            }
+            return names;
+        }
     }
 
     ProcessorTime processorTime() throws IOException {

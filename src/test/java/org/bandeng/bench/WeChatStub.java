@@ -2,6 +2,7 @@ package org.bandeng.bench;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import reactor.netty.DisposableServer;
@@ -13,6 +14,7 @@ final class WeChatStub {
     private static final String ACCEPTED =
             "{\"errcode\":0,\"errmsg\":\"ok\",\"access_token\":\"t\",\"expires_in\":7200,\"msgid\":";
 
+    private static final int MAX_SETTLING_SECONDS = 20;
     private static final Pattern RECIPIENT = Pattern.compile("\"touser\":\"([^\"]+)");
 
     private final Set<String> recipients = ConcurrentHashMap.newKeySet();
@@ -43,6 +45,18 @@ final class WeChatStub {
 
     long pushes() {
         return pushes.get();
+    }
+
+    /** Waits for a second without pushes. Returns whether one came. */
+    boolean awaitQuiet() throws InterruptedException {
+        for (int second = 0; second < MAX_SETTLING_SECONDS; second++) {
+            long before = pushes();
+            TimeUnit.SECONDS.sleep(1);
+            if (pushes() == before) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean hasPushedTo(String openId) {

@@ -1,11 +1,7 @@
 package org.bandeng.bench;
 
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
-import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +18,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "bin/bench webhook", mixinStandardHelpOptions = true, showDefaultValues = true)
 public final class WebhookBenchmark implements Callable<Integer> {
 
-    private static final int MAX_SETTLING_SECONDS = 20;
     private static final int MAX_CATCHING_UP_SECONDS = 90;
 
     enum Part {
@@ -39,7 +34,7 @@ public final class WebhookBenchmark implements Callable<Integer> {
     List<Part> parts = List.of(Part.values());
 
     @Option(names = "--release", description = "A built checkout to compare with")
-    Path release = Path.of("target/bench/0.4.0");
+    Path release = Path.of("target/bench/0.5.0");
 
     @Option(names = "--alone", description = "Leaves the release out")
     boolean alone;
@@ -83,7 +78,7 @@ public final class WebhookBenchmark implements Callable<Integer> {
         List<Part> chosen = parts.equals(List.of(Part.OLD))
                 ? List.of(Part.BURST)
                 : parts.stream().filter(part -> part != Part.OLD).sorted().toList();
-        Build earlier = new Build("release", release.resolve("bin/start"), release.resolve("target/bandeng.jar"));
+        Build earlier = Build.ofRelease(release);
         Map<Part, Result> before = alone
                 ? Map.of()
                 : run(
@@ -108,7 +103,7 @@ public final class WebhookBenchmark implements Callable<Integer> {
     private Map<Part, Result> run(Build build, int tickets, String moreFlags, List<Part> chosen) throws Exception {
         Map<Part, Result> results = new EnumMap<>(Part.class);
         try (RunningBuild program = build.start(weChat, tickets, moreFlags)) {
-            ReplayedResidents residents = new ReplayedResidents(names(program, GeneratedTickets.UNITS));
+            ReplayedResidents residents = new ReplayedResidents(program.names(GeneratedTickets.UNITS));
             WebhookLoad load = new WebhookLoad(program.port());
             for (Part part : chosen) {
                 WebhookLoad.Scenario scenario =
@@ -119,7 +114,7 @@ public final class WebhookBenchmark implements Callable<Integer> {
                     results.put(part, measure(name, program, () -> load.burst(scenario, burstSize, 100)));
                 } else {
                     load.saturate(scenario, Duration.ofSeconds(warmUpSeconds));
-                    settle();
+                    weChat.awaitQuiet();
                     results.put(
                             part, measure(name, program, () -> load.saturate(scenario, Duration.ofSeconds(seconds))));
                 }
@@ -167,9 +162,9 @@ public final class WebhookBenchmark implements Callable<Integer> {
         Replies replies = load.call();
         double rate = replies.real() * 1e9 / (System.nanoTime() - start);
         long pushesInTime = weChat.pushes();
-        boolean settled = settle();
+        boolean settled = weChat.awaitQuiet();
         ProcessorTime used = program.processorTime().since(before);
-        if (!Set.copyOf(names(program, "select number as name from ticket")).containsAll(replies.ticketNumbers())) {
+        if (!Set.copyOf(program.names("select number as name from ticket")).containsAll(replies.ticketNumbers())) {
             throw new IllegalStateException("Residents were told numbers that have no ticket");
         }
         System.out.printf(
@@ -186,18 +181,6 @@ public final class WebhookBenchmark implements Callable<Integer> {
         return new Result(rate, replies.millisAt(100), used.ofProgram() / (double) replies.sent());
     }
 
-    /** Waits for a second without pushes. Returns whether one came. */
-    private boolean settle() throws InterruptedException {
-        for (int second = 0; second < MAX_SETTLING_SECONDS; second++) {
-            long before = weChat.pushes();
-            TimeUnit.SECONDS.sleep(1);
-            if (weChat.pushes() == before) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     private static void compare(String name, Map<Part, Result> results, Map<Part, Result> bases) {
         results.forEach((part, result) -> {
             Result base = bases.get(part);
@@ -211,17 +194,5 @@ public final class WebhookBenchmark implements Callable<Integer> {
                         result.processorMillis / base.processorMillis);
             }
         });
-    }
-
-    private static List<String> names(RunningBuild program, String query) throws Exception {
-        try (Connection database = program.openDatabase();
-                Statement statement = database.createStatement();
-                ResultSet rows = statement.executeQuery(query)) {
-            List<String> names = new ArrayList<>();
-            while (rows.next()) {
-                names.add(rows.getString("name"));
-            }
-            return names;
-        }
     }
 }

@@ -9,12 +9,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.bandeng.support.TestResident;
 
 /** Sends to a webhook, either as fast as it answers or at a fixed rate. */
 record WebhookLoad(int port) {
 
     private static final int SENDERS = 64;
+    private static final int FEW_SENDERS = 16;
 
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();
 
@@ -25,12 +28,23 @@ record WebhookLoad(int port) {
 
     /** Each sender sends the next message when it has the reply to the last. */
     Replies saturate(Scenario scenario, Duration duration) throws InterruptedException, ExecutionException {
-        Replies replies = new Replies();
         long end = System.nanoTime() + duration.toNanos();
+        return sendWhile(() -> System.nanoTime() < end, scenario, SENDERS);
+    }
+
+    /** Plays a number of residents, a few at a time, so that no message is kept for later. */
+    Replies play(Scenario scenario, int residents) throws InterruptedException, ExecutionException {
+        AtomicInteger left = new AtomicInteger(residents);
+        return sendWhile(() -> left.getAndDecrement() > 0, scenario, FEW_SENDERS);
+    }
+
+    private Replies sendWhile(BooleanSupplier more, Scenario scenario, int atOnce)
+            throws InterruptedException, ExecutionException {
+        Replies replies = new Replies();
         List<Future<?>> senders = new ArrayList<>();
-        for (int i = 0; i < SENDERS; i++) {
+        for (int i = 0; i < atOnce; i++) {
             senders.add(THREADS.submit(() -> {
-                while (System.nanoTime() < end) {
+                while (more.getAsBoolean()) {
                     scenario.play((from, words) -> replies.add(System.nanoTime(), from.openId(), post(from, words)));
                 }
                 return null;

@@ -245,6 +245,27 @@ class ArchitectureTest {
                 .check(MAIN);
     }
 
+    /** In a cluster, KEYS and SCAN go to every master, also to one that is dead and has been replaced. */
+    @Test
+    void nothingSearchesRedisForKeys() throws IOException {
+        noClasses()
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "it is KEYS or SCAN",
+                        access -> Set.of("keys", "scan").contains(access.getName())
+                                && access.getTargetOwner()
+                                        .getName()
+                                        .matches("(io\\.lettuce|org\\.springframework\\.data\\.redis)\\..*")
+                                && !access.getTargetOwner().getSimpleName().endsWith("HashOperations")))
+                .check(MAIN);
+        try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
+            assertThat(files.filter(file -> file.toString().matches(".*\\.(lua|java)")))
+                    .allSatisfy(file -> assertThat(Files.readString(file))
+                            .as(file.toString())
+                            .doesNotContainPattern("(?i)call\\(\\W+(keys|scan)\\b"));
+        }
+    }
+
     /** {@code Sql}, {@code RedisScripts} and the configured template make each string well-formed. */
     @Test
     void noFeatureReachesAStoreDirectly() {

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.data.RedisScripts;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
-import org.springframework.data.redis.core.ScanOptions;
 import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -27,6 +27,7 @@ import reactor.core.scheduler.Schedulers;
  */
 @Component
 @RequiredArgsConstructor
+@Slf4j
 public class LoginThrottle {
 
     /** The counting window, which starts at the first attempt. */
@@ -100,8 +101,9 @@ public class LoginThrottle {
                         Stream.of(WINDOW.toMillis()), counters.stream().map(Counter::most))
                 .map(String::valueOf)
                 .toList();
-        return scripts.runForBoolean(BEGIN, counters.stream().map(Counter::key).toList(), arguments)
-                .publishOn(Schedulers.boundedElastic());
+        List<String> keys = Stream.concat(counters.stream().map(Counter::key), Stream.of(resetKey(wanted.account)))
+                .toList();
+        return scripts.runForBoolean(BEGIN, keys, arguments).publishOn(Schedulers.boundedElastic());
     }
 
     /** Resets the client's own counter after a success and subtracts the attempt from the shared counters. */
@@ -113,15 +115,21 @@ public class LoginThrottle {
                 .then();
     }
 
-    /** Clears an account's counters, so that a user whom an administrator has identified need not wait. */
+    /**
+     * Clears an account's counters, so that a user whom an administrator has identified need not wait. Its clients are not known
+     * here, so it leaves a mark that voids their older counters. Never fails, because the counters also expire by themselves.
+     */
     public Mono<Void> reset(String account) {
         String name = name(account);
-        return redis.scan(ScanOptions.scanOptions()
-                        .match(PREFIX.replace("{", "\\{").replace("}", "\\}") + "* " + name)
-                        .count(1_000)
-                        .build())
-                .concatWithValues(PREFIX + "account:" + name)
-                .flatMap(redis::delete)
+        return redis.opsForValue()
+                .set(resetKey(name), "", WINDOW)
+                .then(redis.delete(PREFIX + "account:" + name))
+                .doOnError(problem -> log.warn("The failed logins of an account could not be cleared", problem))
+                .onErrorComplete()
                 .then();
+    }
+
+    private static String resetKey(String account) {
+        return PREFIX + "reset:" + account;
     }
 }

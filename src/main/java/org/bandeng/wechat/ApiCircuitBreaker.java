@@ -186,10 +186,11 @@ public class ApiCircuitBreaker {
         log.error("WeChat is closed for {} for {}", what, how, problem);
         refusingMessages.compareAndSet(
                 false, !problem.lacksRight() && (what.equals("all") || what.equals(WeChatApi.CUSTOM_SEND)));
-        return redis.opsForValue()
-                .set(blockKey(what), String.valueOf(problem.getMessage()), how)
+        // Blocks are found through their problems, so none may be stored without one.
+        return recordProblem(what, problem)
+                .then(redis.opsForValue().set(blockKey(what), String.valueOf(problem.getMessage()), how))
                 .doOnNext(stored -> open.clear())
-                .then(recordProblem(what, problem));
+                .then();
     }
 
     private Mono<Long> unblock(String path, String part) {
@@ -229,11 +230,33 @@ public class ApiCircuitBreaker {
 
     /** Removes all blocks and recorded errors after the cause has been fixed. */
     public Mono<Void> reset() {
-        return redis.keys(blockKey("*"))
-                .concatWith(Mono.just(redisKey("problems")))
-                .concatMap(redis::delete)
-                .doOnComplete(() -> refusingMessages.set(false))
+        return blockKeys()
+                .concatWithValues(redisKey("problems"))
+                .collectList()
+                .flatMap(keys -> redis.delete(keys.toArray(String[]::new)))
+                .doOnNext(deleted -> refusingMessages.set(false))
                 .then();
+    }
+
+    /**
+     * Returns whether any instance has blocked an API, or messages are still refused. An API that this kind of account may not use
+     * does not count, because nobody can fix that.
+     */
+    public Mono<Boolean> isTripped() {
+        return blockKeys()
+                .concatMap(redis.opsForValue()::get)
+                .concatWith(lastRefusal())
+                .any(reason -> !WeChatException.reportsMissingRight(reason))
+                .onErrorResume(away -> Mono.just(refusingMessages.get()));
+    }
+
+    /** Returns the keys that may hold a block. */
+    private Flux<String> blockKeys() {
+        return redis.<String, String>opsForHash()
+                .keys(redisKey("problems"))
+                .concatWithValues("all", WeChatApi.CUSTOM_SEND)
+                .distinct()
+                .map(this::blockKey);
     }
 
     private String countsKey(LocalDate day) {

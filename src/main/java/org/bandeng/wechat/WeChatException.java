@@ -36,6 +36,11 @@ final class WeChatException extends RuntimeException {
         return errcode == API_UNAUTHORIZED;
     }
 
+    /** Like {@link #lacksRight}, for a message that was stored. */
+    static boolean reportsMissingRight(String message) {
+        return message.contains(" answered " + API_UNAUTHORIZED + ":");
+    }
+
     int httpStatus() {
         return httpStatus;
     }

@@ -103,6 +103,8 @@ class UrgentDeliveryIT extends TownStories {
             clock.goOn(Duration.ofMinutes(10));
         }
         awaitRow(alarm, "status = 'pending' and attempts = 7");
+        ApiCircuitBreaker breaker = program.bean(ApiCircuitBreaker.class);
+        assertThat(breaker.isTripped().block()).isEqualTo(errcode != -1);
 
         weChat.works();
         clock.goOn(IN_TIME);

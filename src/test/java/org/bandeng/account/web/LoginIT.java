@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.crypto.spec.SecretKeySpec;
 import org.bandeng.account.FirstLogin;
 import org.bandeng.account.LoginThrottle;
@@ -117,6 +118,19 @@ class LoginIT {
                 .containsExactly(true, true, false);
         assertThat(logsIn(Staff.PASSWORD)).endsWith("/inbox");
         aQuarterOfAnHourPasses();
+    }
+
+    @Test
+    void aResetVoidsOnlyTheEarlierAttempts() {
+        program.bean(ReactiveStringRedisTemplate.class)
+                .opsForValue()
+                .set("bandeng:{login}:both:203.0.113.99 " + username, "8", Duration.ofMinutes(14))
+                .block();
+
+        program.bean(LoginThrottle.class).reset(username).block();
+
+        assertThat(IntStream.range(0, 12).filter(attempt -> mayTryFrom("203.0.113.99")))
+                .hasSize(8);
     }
 
     private boolean mayTryFrom(String address) {

@@ -136,6 +136,7 @@ public class AuditLog {
             String address) {}
 
     private static final String DETAIL_ATTRIBUTE = AuditLog.class.getName() + ".told";
+    private static final String PENDING_ATTRIBUTE = AuditLog.class.getName() + ".pending";
 
     /** Sets the detail, such as a form's target and previous values, of the entry that is written when the request completes. */
     public static void setDetail(ServerWebExchange exchange, String detail) {
@@ -144,6 +145,18 @@ public class AuditLog {
 
     public static String detailOf(ServerWebExchange exchange) {
         return exchange.getAttributeOrDefault(DETAIL_ATTRIBUTE, "");
+    }
+
+    /** Holds back the entry of a form until {@link #writePending}. */
+    public static void setPending(ServerWebExchange exchange, Mono<Void> write) {
+        exchange.getAttributes().put(PENDING_ATTRIBUTE, write);
+    }
+
+    /** Writes the entry of a form, at most once. A controller calls it if more work follows the stored change. */
+    public static Mono<Void> writePending(ServerWebExchange exchange) {
+        return Mono.defer(() -> exchange.getAttributes().remove(PENDING_ATTRIBUTE) instanceof Mono<?> write
+                ? write.then()
+                : Mono.empty());
     }
 
     /** Records that the current user was denied access. */

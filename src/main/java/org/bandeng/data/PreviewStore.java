@@ -32,7 +32,11 @@ public class PreviewStore {
         return redis.opsForValue().get(key);
     }
 
+    /** Never fails: the import is stored by now, and the text expires by itself. */
     public Mono<Void> forget(String key) {
-        return redis.delete(key).then(redis.opsForList().remove(LATEST, 1, key)).then();
+        return redis.delete(key)
+                .then(redis.opsForList().remove(LATEST, 1, key))
+                .onErrorComplete()
+                .then();
     }
 }

@@ -63,7 +63,7 @@ public class AccountConnection {
                     .switchIfEmpty(Mono.defer(() -> store(request, values))
                             // The account is connected even if this fails. A job asks again.
                             .then(rights.check().onErrorComplete())
-                            .then(circuitBreaker.reset())
+                            .then(circuitBreaker.reset().onErrorComplete())
                             .then(outbox.retryNow())
                             .then(Mono.fromRunnable(() -> log.info("The account {} is connected", request.appId))));
         });

@@ -110,9 +110,14 @@ class AuditFilter implements WebFilter {
             return chain.filter(exchange);
         }
         // Record reads before responding: a client that aborts a download may already have most of the file.
-        return noted.action.isReading()
-                ? write(noted, exchange).then(chain.filter(exchange))
-                : chain.filter(exchange).then(Mono.defer(() -> write(noted, exchange)));
+        if (noted.action.isReading()) {
+            return write(noted, exchange).then(chain.filter(exchange));
+        }
+        AuditLog.setPending(exchange, Mono.defer(() -> write(noted, exchange)));
+        return chain.filter(exchange.mutate()
+                        .response(new AuditedResponse(exchange))
+                        .build())
+                .then(AuditLog.writePending(exchange));
     }
 
     private record AuditedRequest(AuditLog.Action action, String subject) {}

@@ -79,6 +79,9 @@ public class LockedConversations {
                                 .delayUntil(after -> fallbackStates.delete(present.id())))
                         .as(transaction::transactional)
                         .flatMap(after -> lock.commit(turn, resident.id(), after, Reply.NONE)
+                                .onErrorResume(
+                                        LockedConversations::isRedisDown,
+                                        away -> fallbackStates.save(resident.id(), after))
                                 .thenReturn(true))
                         .switchIfEmpty(Mono.defer(() -> lock.release(turn).thenReturn(false)))
                         .onErrorResume(problem -> release(turn, problem)));

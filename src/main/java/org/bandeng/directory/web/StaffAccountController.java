@@ -232,8 +232,9 @@ class StaffAccountController {
         return account(id)
                 .flatMap(member -> passwords
                         .change(member, password)
-                        .then(throttle.reset(member.username()))
-                        .then(Mono.fromRunnable(() -> AuditLog.setDetail(exchange, member.username()))))
+                        .then(Mono.fromRunnable(() -> AuditLog.setDetail(exchange, member.username())))
+                        .then(AuditLog.writePending(exchange))
+                        .then(throttle.reset(member.username())))
                 .thenReturn(redirectWithMessage("reset"));
     }
 

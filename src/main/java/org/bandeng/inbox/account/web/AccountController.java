@@ -61,7 +61,13 @@ class AccountController {
     private Mono<String> change(StaffUser user, String password, ServerWebExchange exchange) {
         return accounts.find(user.id())
                 .flatMap(member -> passwords.change(member, password))
-                .then(exchange.getSession().flatMap(WebSession::invalidate))
+                .then(auditAndLogOut(exchange))
                 .thenReturn("redirect:/login?changed");
+    }
+
+    /** Follows a change of the user's own credentials. That revokes the session even if Redis fails to delete it. */
+    static Mono<Void> auditAndLogOut(ServerWebExchange exchange) {
+        return AuditLog.writePending(exchange)
+                .then(exchange.getSession().flatMap(WebSession::invalidate).onErrorComplete());
     }
 }

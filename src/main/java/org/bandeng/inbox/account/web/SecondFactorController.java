@@ -109,7 +109,7 @@ class SecondFactorController {
             ServerWebExchange exchange) {
         return result == Reauthentication.Result.RIGHT
                 ? accounts.changeTotpKey(user.id(), key)
-                        .then(exchange.getSession().flatMap(WebSession::invalidate))
+                        .then(AccountController.auditAndLogOut(exchange))
                         .thenReturn(done)
                 : refuse(result.code(), exchange);
     }

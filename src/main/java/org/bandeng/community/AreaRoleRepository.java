@@ -1,6 +1,7 @@
 package org.bandeng.community;
 
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.DirectoryCache.Part;
@@ -13,6 +14,13 @@ import reactor.core.publisher.Mono;
 /** Stores area roles and reads them from memory. */
 @Repository
 public class AreaRoleRepository {
+
+    private static final String ACTIVE_ROLES = """
+            select s.id, coalesce(s.username, '') as username, s.name, s.role, r.id as we_chat,
+                case when s.wecom_user is not null then s.stand_in_id end as we_com, p.role as post, p.place_id, p.grid_id, p.rank, p.duty
+            from post p join staff s on s.id = p.staff_id left join resident r on r.id = s.resident_id and r.followed
+            where s.left_at is null
+            """;
 
     private final Sql sql;
     private final StaffContacts contacts;
@@ -46,6 +54,23 @@ public class AreaRoleRepository {
     /** Returns the area roles of all active staff. */
     public Mono<RoleAssignments> assignments() {
         return current;
+    }
+
+    /**
+     * Checks in the database that somebody is active, is not on leave, and has the roles and duty hours that the cache shows. If
+     * not, it invalidates the cache.
+     *
+     * <p>A leave or deactivation then waits for the caller's transaction, and so finds the ticket to pass on. One that is under way
+     * gives false at once: it locks tickets too, so waiting for it could deadlock.
+     */
+    public Mono<Boolean> lockIfAvailable(StaffId staff, Instant now) {
+        return current.flatMap(cached -> sql.query(Row.class, ACTIVE_ROLES + """
+                        and s.id = $1 and (s.away_until is null or s.away_until <= $2)
+                        order by p.id for share of s skip locked""", staff, now)
+                        .map(Row::toRole)
+                        .collectList()
+                        .map(stored -> !stored.isEmpty() && stored.equals(cached.of(staff))))
+                .delayUntil(available -> available ? Mono.empty() : refresh());
     }
 
     /** Invalidates the cache on subscription. */
@@ -88,11 +113,9 @@ public class AreaRoleRepository {
             @Nullable ByteBuffer phone) {}
 
     private Mono<List<AreaRole>> load() {
-        return sql.query(Row.class, """
-                        select s.id, coalesce(s.username, '') as username, s.name, s.role, r.id as we_chat,
-                            case when s.wecom_user is not null then s.stand_in_id end as we_com, p.role as post, p.place_id, p.grid_id, p.rank, p.duty
-                        from post p join staff s on s.id = p.staff_id left join resident r on r.id = s.resident_id and r.followed
-                        where s.left_at is null order by p.id""").map(Row::toRole).collectList();
+        return sql.query(Row.class, ACTIVE_ROLES + "order by p.id")
+                .map(Row::toRole)
+                .collectList();
     }
 
     private record Row(

@@ -2,7 +2,9 @@ package org.bandeng.ticket;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ChangeFeed;
@@ -15,6 +17,7 @@ import org.bandeng.ticket.routing.PastOffers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -23,6 +26,9 @@ import reactor.core.scheduler.Schedulers;
 @RequiredArgsConstructor
 @Slf4j
 public class OfferJob {
+
+    /** After a storm at night there are thousands. Reading them at once would hold up the database's event loop for seconds. */
+    private static final int PAGE_SIZE = 50;
 
     private final TicketRepository tickets;
     private final TicketService ticketService;
@@ -48,47 +54,83 @@ public class OfferJob {
 
     @DueJob
     public Mono<Void> run() {
-        return Mono.defer(reassignments::loadAssignmentPolicy).flatMap(policy -> {
-            Round round = new Round(policy.now().truncatedTo(ChronoUnit.MINUTES), policy.roles(), turns.isFull());
-            Round before = last;
-            // Counted from the full minute, the time to accept ends when the resident was told that it would.
-            return (before != null && before.covers(round))
-                            || round.roles.titles().isEmpty()
-                    ? Mono.empty()
-                    : offerAll(policy.at(round.minute), round);
-        });
+        return currentRound()
+                .filter(round -> {
+                    Round before = last;
+                    return (before == null || !before.covers(round))
+                            && !round.roles.titles().isEmpty();
+                })
+                .flatMap(this::offerAll);
     }
 
-    /** An overload may begin while the tickets are read. The remaining ones that can wait are then left to a later round. */
-    private Mono<Void> offerAll(AssignmentPolicy policy, Round round) {
+    private Mono<Round> currentRound() {
+        return currentPolicy().map(policy -> new Round(policy.now(), policy.roles(), turns.isFull()));
+    }
+
+    /** Counted from the full minute, the time to accept ends when the resident was told that it would. */
+    private Mono<AssignmentPolicy> currentPolicy() {
+        return Mono.defer(reassignments::loadAssignmentPolicy)
+                .map(policy -> policy.at(policy.now().truncatedTo(ChronoUnit.MINUTES)));
+    }
+
+    /** An overload may begin between two pages. The remaining tickets that can wait are then left to a later round. */
+    private Mono<Void> offerAll(Round round) {
         AtomicBoolean onlyForToday = new AtomicBoolean(round.onlyForToday);
-        return tickets.unassigned(round.onlyForToday)
-                // After a storm at night these are thousands, which would hold up the database's event loop for
-                // seconds.
-                .publishOn(Schedulers.boundedElastic())
-                .doOnNext(ticket -> onlyForToday.compareAndSet(false, turns.isFull()))
-                .filter(ticket -> !onlyForToday.get() || ticket.urgent() || ticket.isForToday())
-                .filter(ticket -> policy.offer(ticket, PastOffers.NONE).isPresent())
-                .map(Ticket::number)
-                .collectList()
-                .flatMapIterable(numbers -> numbers)
-                .concatMap(number -> offer(number, policy)
-                        .doOnError(problem -> log.warn("Ticket {} could not be offered, trying again", number, problem))
-                        .onErrorComplete())
+        AtomicReference<Round> ofEmergencies = new AtomicReference<>(round);
+        return pages(tickets.unassignedIds(/* onlyEmergencies= */ false, round.onlyForToday))
+                .concatMap(page -> {
+                    onlyForToday.compareAndSet(false, turns.isFull());
+                    return offerPage(page, onlyForToday.get()).then(offerEmergenciesAgain(ofEmergencies));
+                })
                 .then(Mono.fromRunnable(() -> last = new Round(round.minute, round.roles, onlyForToday.get())));
     }
 
-    private Mono<Ticket> offer(TicketNumber number, AssignmentPolicy policy) {
+    /** Somebody may come on duty during a long round, and an emergency must not wait for its end. */
+    private Mono<Void> offerEmergenciesAgain(AtomicReference<Round> latest) {
+        return currentRound()
+                .filter(now -> !latest.getAndSet(now).covers(now))
+                .flatMapMany(now -> pages(tickets.unassignedIds(/* onlyEmergencies= */ true, /* onlyForToday= */ true)))
+                .concatMap(page -> offerPage(page, /* onlyForToday= */ true))
+                .then();
+    }
+
+    /** Reads all ids first, so that their query holds no connection during the offers. */
+    private static Flux<List<TicketId>> pages(Flux<TicketId> ids) {
+        return ids.buffer(PAGE_SIZE).collectList().flatMapIterable(pages -> pages);
+    }
+
+    private Mono<Void> offerPage(List<TicketId> page, boolean onlyForToday) {
+        return currentPolicy()
+                .flatMap(policy -> tickets.unassigned(page, onlyForToday)
+                        .publishOn(Schedulers.boundedElastic())
+                        .filter(ticket -> policy.offer(ticket, PastOffers.NONE).isPresent())
+                        .collectList())
+                .flatMapIterable(offerable -> offerable)
+                .concatMap(ticket -> offer(ticket.number())
+                        .doOnError(problem ->
+                                log.warn("Ticket {} could not be offered, trying again", ticket.number(), problem))
+                        .onErrorComplete())
+                .flatMap(ticket -> live.publish(ticket.resident()))
+                .then();
+    }
+
+    private Mono<Ticket> offer(TicketNumber number) {
         return tickets.byNumber(number)
                 .flatMap(ticket -> residents.tryLock(ticket.resident()))
                 .flatMap(locked -> tickets.byNumber(number))
                 .filter(ticket -> ticket.assignee() == null && ticket.allows(TicketAction.ACCEPT))
-                .flatMap(ticket -> tickets.history(ticket)
-                        .collectList()
-                        .flatMap(history -> Mono.justOrEmpty(policy.offer(ticket, PastOffers.of(history))))
-                        .flatMap(next -> ticketService.apply(ticket, dispatch(next))))
-                .as(transaction::transactional)
-                .delayUntil(ticket -> live.publish(ticket.resident()));
+                .flatMap(ticket -> choose(ticket)
+                        .filterWhen(command -> reassignments.lockNewAssignee(ticket, command))
+                        .flatMap(command -> ticketService.apply(ticket, command)))
+                .as(transaction::transactional);
+    }
+
+    private Mono<TicketCommand> choose(Ticket ticket) {
+        return tickets.history(ticket)
+                .collectList()
+                .map(PastOffers::of)
+                .flatMap(past -> currentPolicy().flatMap(policy -> Mono.justOrEmpty(policy.offer(ticket, past))))
+                .map(OfferJob::dispatch);
     }
 
     private static TicketCommand dispatch(Assignment next) {

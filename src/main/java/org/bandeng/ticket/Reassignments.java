@@ -118,6 +118,24 @@ class Reassignments {
                                 .collect(Collectors.toSet()));
     }
 
+    /** Returns the command that takes a ticket from its assignee. It chooses again if the first choice is no longer available. */
+    Mono<TicketCommand> passOn(Ticket ticket, ChangeReason reason) {
+        TicketCommand decline =
+                TicketCommand.of(TicketAction.DECLINE, Actor.SYSTEM, "").because(reason);
+        Mono<TicketCommand> choice =
+                Mono.defer(this::loadAssignmentPolicy).flatMap(policy -> nextInLine(ticket, decline, policy));
+        return choice.filterWhen(command -> lockNewAssignee(ticket, command)).switchIfEmpty(choice);
+    }
+
+    /** Returns false if a command gives the ticket to somebody who is not {@linkplain AreaRoleRepository#lockIfAvailable available}. */
+    Mono<Boolean> lockNewAssignee(Ticket ticket, TicketCommand command) {
+        return Mono.justOrEmpty(command.assignment())
+                .mapNotNull(Assignment::assignee)
+                .filter(next -> !next.equals(ticket.assignee()))
+                .flatMap(next -> areaRoles.lockIfAvailable(next, clock.instant()))
+                .defaultIfEmpty(true);
+    }
+
     /** Only the deadlines of a matter for today depend on who is on duty. */
     Mono<Deadlines> deadlinesFor(Ticket ticket) {
         return ticket.isForToday()

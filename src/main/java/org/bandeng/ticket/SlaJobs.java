@@ -72,6 +72,7 @@ public class SlaJobs {
                         // Reload, because the previous lock holder may have handled it.
                         .flatMap(locked -> tickets.byNumber(number))
                         .flatMap(this::due)
+                        .filterWhen(due -> reassignments.lockNewAssignee(due.ticket(), due.command()))
                         .flatMap(due -> ticketService.applyDecided(due.ticket(), due.command())))
                 .flatMap(ticket -> live.publish(ticket.resident()).thenReturn(ticket));
     }

@@ -169,15 +169,22 @@ public class TicketRepository {
                 staff);
     }
 
+    /** Returns the open tickets that lie with an office: emergencies, then matters for today, then the rest, each by deadline. */
+    Flux<TicketId> unassignedIds(boolean onlyEmergencies, boolean onlyForToday) {
+        return sql.query(TicketId.class, """
+                select id from ticket where assignee_id is null and open and (urgent or not $1 and (not $2 or priority = 'today'))
+                order by urgent desc, priority = 'today' desc, due_at, id""", onlyEmergencies, onlyForToday);
+    }
+
     /**
-     * Returns the open tickets that lie with an office, the most pressing first.
+     * Returns those of the given tickets that still lie with an office, in the given order.
      *
      * @param onlyForToday whether to leave out those that can wait for the next working day
      */
-    Flux<Ticket> unassigned(boolean onlyForToday) {
+    Flux<Ticket> unassigned(List<TicketId> ids, boolean onlyForToday) {
         return sql.query(Ticket.class, "select " + COLUMNS + """
-                        from ticket where assignee_id is null and open and (not $1 or urgent or priority = 'today')
-                        order by due_at, id""", onlyForToday);
+                from ticket where id = any($1::bigint[]) and assignee_id is null and open and (not $2 or urgent or priority = 'today')
+                order by array_position($1::bigint[], id)""", ids, onlyForToday);
     }
 
     /** Returns up to nine of a staff member's own tickets that they acted on since the given time, latest first. */

@@ -230,10 +230,8 @@ public class TicketService {
                                                 .inPrivate())
                                 : Mono.just(ticket))
                         .filter(ticket -> ticket.allows(TicketAction.DECLINE))
-                        .flatMap(ticket -> execute(
-                                ticket,
-                                TicketCommand.of(TicketAction.DECLINE, Actor.SYSTEM, "")
-                                        .because(reason))))
+                        .flatMap(ticket ->
+                                reassignments.passOn(ticket, reason).flatMap(command -> apply(ticket, command))))
                 .collectList()
                 .delayUntil(passed -> Flux.fromIterable(listeners).concatMap(listener -> listener.onReassigned(passed)))
                 .as(transaction::transactional)

@@ -3,6 +3,8 @@ package org.bandeng.community;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
@@ -13,10 +15,14 @@ import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.OfferJob;
+import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
 
 /** Whoever is on leave gets no jobs, however the leave was entered. */
@@ -84,6 +90,77 @@ class LeaveIT extends StaffedOffice {
 
         push(dispatcher, "11 单还没有人接");
         assertThat(noticesTo(dispatcher, "work-unassigned%")).containsExactly("work-unassigned-several");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            春晓苑 | true  | update staff set away_until = '2999-01-01' where id =
+            夏荫苑 | false | update staff set away_until = '2999-01-01' where id =
+            秋实苑 | true  | update staff set left_at = now() where id =
+            冬青苑 | true  | update post set duty = 'mon 3:00-3:01' where staff_id =
+            """)
+    void anOfferHeedsAnotherInstancesChange(String compound, boolean committed, String change) throws Exception {
+        generate(compound, "buildings=1", "units=1");
+        TicketNumber job = lamp(compound + "1号楼1单元");
+        program.pauseJobs();
+        try (Connection other = program.openDatabase();
+                Statement statement = other.createStatement()) {
+            Worker first = worker("蒋师傅", "电工", compound, 1);
+            Worker second = worker("沈师傅", "电工", compound, 2);
+            program.bean(AreaRoleRepository.class).assignments().block();
+            other.setAutoCommit(committed);
+            statement.execute(change + first.id().value());
+
+            program.bean(OfferJob.class).run().block();
+            assertThat(ticket(job).assignee()).isNotEqualTo(first.id());
+
+            other.setAutoCommit(true);
+            program.bean(OfferJob.class).run().repeat(1).blockLast();
+            assertThat(ticket(job).assignee()).isEqualTo(second.id());
+        } finally {
+            program.resumeJobs();
+        }
+    }
+
+    @Test
+    void aBacklogStarvesNeitherEmergenciesNorLaterTickets() throws Exception {
+        generate("听雨苑", "buildings=1", "units=1");
+        generate("望江苑", "buildings=2", "units=1");
+        TicketNumber unstaffed = lamp("听雨苑1号楼1单元");
+        TicketNumber last = lamp("望江苑1号楼1单元");
+        TicketNumber alarm = TestResident.of(program).reports("望江苑2号楼1单元电梯困人了");
+        program.pauseJobs();
+        try {
+            copy(unstaffed, 120);
+            program.rows("update ticket set due_at = due_at + interval '30 days' where number in (%d, %d)"
+                    .formatted(last.value(), alarm.value()));
+            Worker han = worker("韩师傅", "维修工", "望江苑", 1);
+            // The cache is now outdated, so the emergency's first offer fails.
+            program.bean(AreaRoleRepository.class).assignments().block();
+            program.rows("update post set rank = 2 where staff_id = " + han.id().value());
+
+            program.bean(OfferJob.class).run().block();
+
+            assertThat(List.of(ticket(alarm), ticket(last)))
+                    .extracting(Ticket::assignee)
+                    .containsOnly(han.id());
+            assertThat(ticket(alarm).updatedAt()).isBefore(ticket(last).updatedAt());
+        } finally {
+            program.rows("delete from ticket where number >= 900000");
+            program.resumeJobs();
+        }
+    }
+
+    private void copy(TicketNumber ticket, int times) {
+        List<TicketNumber> numbers = IntStream.range(900_000, 900_000 + 10 * times)
+                .mapToObj(String::valueOf)
+                .flatMap(digits -> TicketNumber.parse(digits).stream())
+                .toList();
+        Object columns = program.value("""
+                select string_agg(quote_ident(column_name), ', ') from information_schema.columns
+                where table_name = 'ticket' and is_generated = 'NEVER' and column_name not in ('id', 'number')""");
+        program.rows("insert into ticket (number, %s) select n, %s from ticket, unnest(array%s) n where number = %d"
+                .formatted(columns, columns, numbers, ticket.value()));
     }
 
     private List<Object> noticesTo(TestResident reader, String like) {

@@ -26,6 +26,7 @@ public final class WeComException extends RuntimeException {
         AGENT_ID,
         ADDRESS,
         USER,
+        RATE_LIMIT,
         OTHER
     }
 
@@ -55,6 +56,7 @@ public final class WeComException extends RuntimeException {
             case 40013 -> Reason.CORP_ID;
             case 40001, 40091 -> Reason.SECRET;
             case 40056, 301002 -> Reason.AGENT_ID;
+            case 45009, 45011, 45033 -> Reason.RATE_LIMIT;
             case 60020 -> Reason.ADDRESS;
             case 40003, 46004, 60011, 60021, 60103, 60111, NO_RECIPIENT -> Reason.USER;
             default -> Reason.OTHER;

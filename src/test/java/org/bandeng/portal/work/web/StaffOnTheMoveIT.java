@@ -277,6 +277,8 @@ class StaffOnTheMoveIT extends PhoneStories {
             -1                                | 2
             42001                             | 2
             60020                             | 1
+            45009                             | 1
+            45033                             | 1
             0,"invaliduser":"ZhaoShiFu"       | 1
             """)
     void theOfficialAccountTakesOver(String answer, int calls) throws Exception {
@@ -299,8 +301,9 @@ class StaffOnTheMoveIT extends PhoneStories {
         assertThat(weChat.awaitPush(chat.openId(), "派给您一单").toString()).contains("/r/w/", "work:accept");
         assertThat(weChat.postsTo(SEND, "ZhaoShiFu")).hasSize(calls);
         phone.logIn("admin", Staff.PASSWORD);
-        assertThat(open("/inbox").select("#refused-wecom").text().contains("企业可信IP"))
-                .isEqualTo(answer.equals("60020"));
+        String warning = open("/inbox").select("#refused-wecom").text();
+        assertThat(warning.contains("企业可信IP")).isEqualTo(answer.equals("60020"));
+        assertThat(warning.contains("限流")).isEqualTo(answer.startsWith("450"));
     }
 
     @Test

@@ -6,6 +6,27 @@ groups:
         for: 2m
         annotations:
           summary: Bandeng does not answer. Residents see that the service is broken.
+      - alert: BandengPostgreSqlIsDown
+        expr: bandeng_postgresql_up == 0
+        for: 1m
+        annotations:
+          summary: PostgreSQL does not answer. Messages of residents wait on disk, and the inbox does not open.
+      - alert: BandengRedisIsDown
+        expr: bandeng_redis_up == 0
+        for: 1m
+        annotations:
+          summary: Redis, or a master of its cluster, takes no writes. Residents are served, but staff may be unable to use the inbox.
+      - alert: BandengWeChatIsBlocked
+        expr: bandeng_wechat_blocked == 1
+        # A rate limit blocks for one minute, an error such as 40164 for five.
+        for: 3m
+        annotations:
+          summary: Calls to WeChat are stopped after an error. The page /inbox/wechat shows which.
+      - alert: BandengDiskIsNearlyFull
+        expr: bandeng_disk_free_bytes < clamp_max(bandeng_disk_size_bytes / 10, 5 * 1024 ^ 3)
+        for: 5m
+        annotations:
+          summary: "The disk of the data directory has {{ $value | humanize1024 }}B left. Move old backups and logs away, or enlarge it."
       - alert: BandengLosesMessages
         expr: increase(bandeng_messages_failed_total[5m]) > 2
         annotations:

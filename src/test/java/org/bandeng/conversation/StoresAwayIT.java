@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import org.bandeng.ops.DiskMonitor;
+import org.bandeng.ops.DiskSpace;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.PreparedData;
@@ -22,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.unit.DataSize;
 
 /** Redis or PostgreSQL fails at run time: residents get an accurate reply in time, and no report is lost. */
 @Isolated("The program has the timeouts of production")
@@ -98,6 +102,37 @@ class StoresAwayIT {
         assertThat(program.value("select not followed and erase_at is not null from resident where open_id = '%s'"
                         .formatted(auntLi.openId())))
                 .isEqualTo(true);
+    }
+
+    @Test
+    void metricsAnswerAndTurnWhileBothStoresHang() {
+        Clerk prometheus = new Clerk(program);
+        redis.hangs();
+        postgreSql.hangs();
+
+        await().untilAsserted(() -> assertThat(
+                        prometheus.get("/actuator/prometheus").body())
+                .contains("bandeng_postgresql_up 0.0", "bandeng_redis_up 0.0", "bandeng_wechat_blocked 0.0")
+                .containsPattern("bandeng_disk_free_bytes [1-9]")
+                .containsPattern("bandeng_disk_size_bytes [1-9]"));
+    }
+
+    @Test
+    void theInboxWarnsBeforeTheDiskIsFull() throws Exception {
+        Clerk admin = new Clerk(program);
+        admin.logIn("admin", Staff.PASSWORD);
+        program.pauseJobs();
+        try {
+            ReflectionTestUtils.setField(
+                    program.bean(DiskMonitor.class),
+                    "space",
+                    new DiskSpace(DataSize.ofMegabytes(800), DataSize.ofGigabytes(40)));
+
+            assertThat(admin.get("/inbox").body()).contains("只剩 800 MB", "扩容");
+        } finally {
+            program.resumeJobs();
+        }
+        await().until(() -> !admin.get("/inbox").body().contains("只剩 800 MB"));
     }
 
     @Test

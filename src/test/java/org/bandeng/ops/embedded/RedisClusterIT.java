@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.PreparedData;
@@ -24,6 +25,7 @@ import org.bandeng.support.StoreProcess;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.bandeng.wechat.WeChatAccount;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +64,11 @@ class RedisClusterIT {
                 "--spring.data.redis.cluster.nodes[1]=127.0.0.1:" + frozen.port)) {
             assertThat(program.bean(EmbeddedStoreInfo.class).portByName()).containsOnlyKeys("PostgreSQL");
             await().atMost(PATIENCE).until(() -> readiness(program) == 200);
+            Clerk early = new Clerk(program);
+            early.logIn("admin", Staff.PASSWORD);
+            String colleague = program.value(
+                            "insert into staff (username, name, role, password_hash) values ('zhou', '周明', 'handler', 'old') returning id")
+                    .toString();
 
             frozen.process.hangs();
 
@@ -69,6 +76,8 @@ class RedisClusterIT {
             assertThat(refused.statusCode()).isEqualTo(503);
             assertThat(refused.body()).contains("连不上数据库");
             assertThat(readiness(program)).isEqualTo(503);
+            awaitMetrics(program, "bandeng_redis_up 0.0", "bandeng_postgresql_up 1.0");
+            assertThat(post(early, "/inbox/staff/" + colleague + "/password")).isEqualTo(303);
 
             replica.redis.clusterFailover(false, true);
 
@@ -76,7 +85,63 @@ class RedisClusterIT {
             Clerk admin = new Clerk(program);
             admin.logIn("admin", Staff.PASSWORD);
             assertThat(admin.get("/inbox/directory").body()).contains("/inbox/directory/preview");
+            assertThat(post(admin, "/inbox/staff/" + colleague + "/password")).isEqualTo(303);
+            reopeningLiftsAStoredBlock(program, admin, healthy);
+            changesAreAuditedWhileSessionsCannotBeSaved(admin, colleague, healthy);
+
+            assertThat(
+                            program.rows(
+                                    "select subject from audit_entry where action in ('staff', 'account', 'wechat') order by id"))
+                    .extracting(row -> row.get("subject"))
+                    .containsExactly(
+                            colleague + "/password", colleague + "/password", "reopen", colleague + "/left", "");
+            assertThat(healthy.redis.info("commandstats") + replica.redis.info("commandstats"))
+                    .contains("cmdstat_hgetall:")
+                    .doesNotContain("cmdstat_keys:", "cmdstat_scan:");
         }
+    }
+
+    /** The keys are those of 0.5.0. */
+    private static void reopeningLiftsAStoredBlock(TestProgram program, Clerk admin, Node node) throws Exception {
+        String prefix = "bandeng:{wechat:" + program.bean(WeChatAccount.class).appId() + "}:";
+        String api = "/cgi-bin/menu/create";
+        node.redis.set(prefix + "closed:" + api, api + " answered 45009: reach max api daily quota limit");
+        node.redis.hset(prefix + "problems", api, "2026-12-01T02:00:00Z " + api + " answered 45009");
+        awaitMetrics(program, "bandeng_redis_up 1.0", "bandeng_wechat_blocked 1.0");
+
+        assertThat(post(admin, "/inbox/wechat/reopen")).isEqualTo(303);
+
+        assertThat(node.redis.exists(prefix + "closed:" + api, prefix + "problems"))
+                .isZero();
+    }
+
+    private static void changesAreAuditedWhileSessionsCannotBeSaved(Clerk admin, String colleague, Node sessions)
+            throws Exception {
+        Map<String, String> form = passwordForm(admin);
+        sessions.redis.configSet("min-replicas-to-write", "1");
+
+        admin.post("/inbox/staff/" + colleague + "/left", form);
+        assertThat(admin.post("/inbox/account", form).headers().firstValue("location"))
+                .hasValue("/login?changed");
+    }
+
+    private static int post(Clerk clerk, String path) throws Exception {
+        return clerk.post(path, passwordForm(clerk)).statusCode();
+    }
+
+    private static Map<String, String> passwordForm(Clerk clerk) throws Exception {
+        String token = Jsoup.parse(clerk.get("/inbox/account").body())
+                .select("input[name=_csrf]")
+                .val();
+        return Map.of(
+                "_csrf", token, "current", Staff.PASSWORD, "password", "from-the-admin", "repeated", "from-the-admin");
+    }
+
+    private static void awaitMetrics(TestProgram program, String... lines) {
+        Clerk prometheus = new Clerk(program);
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                        prometheus.get("/actuator/prometheus").body())
+                .contains(lines));
     }
 
     /** Only a client that asks for HTML gets an error as a page. */

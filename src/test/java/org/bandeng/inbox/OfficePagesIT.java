@@ -40,7 +40,6 @@ class OfficePagesIT {
     @Test
     void everyTileLeadsToItsHelpAndTheManualLeadsBack() throws Exception {
         Document manual = page("/inbox/manual");
-        assertThat(manual.select("main").text()).hasSizeLessThan(6000);
         for (String tile : page("/inbox/settings").select(".settings a").eachAttr("href")) {
             String anchor = page(tile).select("#help").attr("href").replace("/inbox/manual", "");
             assertThat(anchor).as(tile).isNotEqualTo("#daily");

@@ -48,6 +48,7 @@
     <java-otp.version>0.4.0</java-otp.version>
     <jgit.version>7.8.0.202609011348-r</jgit.version>
     <jsoup.version>1.24.1</jsoup.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <cel.version>0.14.0</cel.version>
     <langchain4j-embeddings.version>1.11.0-beta19</langchain4j-embeddings.version>
     <ejml.version>0.44.0</ejml.version>
@@ -193,6 +194,16 @@
       <groupId>org.jsoup</groupId>
       <artifactId>jsoup</artifactId>
       <version>${jsoup.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
@@ -510,6 +521,36 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- The office's chapters, for /inbox/manual. -->
+            <id>manual</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>docs/zh</directory>
+                  <targetPath>manual</targetPath>
+                  <includes>
+                    <include>daily.md</include>
+                    <include>community.md</include>
+                    <include>import.md</include>
+                    <include>bot.md</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>docs/zh/images</directory>
+                  <targetPath>static/assets</targetPath>
+                  <includes>
+                    <include>manual-*.png</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
           <execution>
             <!-- By these the program knows which scripts were checked when it was built. -->
             <id>dialogs</id>

@@ -7,6 +7,7 @@ COPY pom.xml ./
 COPY .mvn .mvn
 COPY src src
 COPY dialogs dialogs
+COPY docs/zh docs/zh
 RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -Dmaven.test.skip package
 
 FROM eclipse-temurin:17-jre

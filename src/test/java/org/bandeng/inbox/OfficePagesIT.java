@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.Tags;
@@ -45,13 +47,32 @@ class OfficePagesIT {
             assertThat(anchor).as(tile).isNotEqualTo("#daily");
             assertThat(manual.select(anchor)).as(tile).hasSize(1);
         }
-        for (String link : manual.select("main section a").eachAttr("href")) {
+        for (String link : Set.copyOf(manual.select("main a:not([href^=#])").eachAttr("href"))) {
             assertThat(page(link).text()).as(link).doesNotContain("??");
         }
         assertThat(page("/inbox/faq/unanswered")
                         .select(".top-tabs [aria-current]")
                         .text())
                 .isEqualTo("没答上的问题");
+    }
+
+    @Test
+    void everyAnchorAndPictureOfTheManualExists() throws Exception {
+        Document manual = page("/inbox/manual");
+        List<String> ids = manual.select("[id]").eachAttr("id");
+
+        assertThat(ids)
+                .doesNotHaveDuplicates()
+                .contains("daily", "phone-report", "merge", "leave", "move-car", "erase", "system")
+                .contains("opening", "people", "routing", "register")
+                .contains("notices", "topics", "figures", "answers", "scripts");
+        assertThat(manual.select("main a[href^=#]").eachAttr("href"))
+                .isNotEmpty()
+                .map(link -> link.substring(1))
+                .isSubsetOf(ids);
+        assertThat(manual.select("main img").eachAttr("src")).isNotEmpty().allSatisfy(picture -> assertThat(
+                        clerk.get(picture).headers().firstValue("content-type"))
+                .contains("image/png"));
     }
 
     @Test

@@ -163,11 +163,6 @@ public class QueueController {
         return access.reader(user).flatMapMany(queue::alerts);
     }
 
-    @GetMapping("/inbox/manual")
-    String manual() {
-        return "inbox/manual";
-    }
-
     @GetMapping("/inbox/settings")
     String settings() {
         return "inbox/settings";

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The archive of what the first release stored and today's tables have no column for. See docs/updating.md. */
+/** The archive of what the first release stored and today's tables have no column for. See docs/reference/update-from-0.1.0.md. */
 @Repository
 @RequiredArgsConstructor
 class FormerRecordRepository implements PersonalDataStore {

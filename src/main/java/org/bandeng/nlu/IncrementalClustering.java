@@ -11,7 +11,7 @@ import java.util.Map;
  * Clusters texts about the same problem, one text at a time. A text joins the most similar group. Two groups that both match
  * the text merge if they are similar to each other.
  *
- * <p>A group is scored by its three most similar members, which did best on published petitions (docs/understanding.md). Single
+ * <p>A group is scored by its three most similar members, which did best on published petitions (docs/measurements.md). Single
  * linkage chains unrelated texts, and average linkage splits large groups.
  */
 public final class IncrementalClustering {

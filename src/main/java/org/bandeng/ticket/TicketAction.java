@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The transitions of the ticket state machine. Each action lists its source statuses, target status and allowed actors.
- * Everything else is refused. See {@code docs/tickets.md} for a diagram.
+ * Everything else is refused. See {@code docs/reference/ticket-states.md} for a diagram.
  */
 public enum TicketAction implements Coded {
     /** 点单: opens the ticket. The dispatchers are responsible until it is dispatched. */

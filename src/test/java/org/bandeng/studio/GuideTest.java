@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the script, story and commands in {@code docs/dialogs.md} work as described. */
+/** Checks that the script, story and commands in {@code docs/reference/dialogs.md} work as described. */
 @Tag(Tags.SLOW)
 class GuideTest {
 
@@ -33,7 +33,7 @@ class GuideTest {
     @BeforeEach
     void followTheGuide() throws IOException {
         folder = ShippedDialogs.withoutStories(Files.createDirectory(parent.resolve("dialogs")));
-        Matcher examples = YAML.matcher(Files.readString(Path.of("docs/dialogs.md")));
+        Matcher examples = YAML.matcher(Files.readString(Path.of("docs/reference/dialogs.md")));
         assertThat(examples.find()).isTrue();
         Files.writeString(folder.resolve("clothes-rack.yaml"), examples.group(1));
         assertThat(examples.find()).isTrue();

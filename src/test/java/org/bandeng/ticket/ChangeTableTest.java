@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The manual shows {@link ChangeRule}. With {@code -Dupdate.docs=true} the test writes the table. */
 class ChangeTableTest {
 
-    private static final Path PAGE = Path.of("docs/changes.md");
+    private static final Path PAGE = Path.of("docs/reference/changes.md");
 
     @Test
     void theManualShowsTheTable() throws IOException {

@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/tickets.md} shows the state machine that the program has. After a change of {@link TicketAction} run this test with
+ * {@code docs/reference/ticket-states.md} shows the state machine that the program has. After a change of {@link TicketAction} run this test with
  * {@code -Dupdate.docs=true}; it writes the picture and the table anew.
  */
 class LifecycleDiagramTest {
 
-    private static final Path PAGE = Path.of("docs", "tickets.md");
+    private static final Path PAGE = Path.of("docs/reference/ticket-states.md");
     private static final String BEGIN = "<!-- generated from TicketAction -->";
     private static final String END = "<!-- end -->";
 

@@ -25,7 +25,7 @@ record ToneRules(Turn turn, Situation situation, Clause said, Decision decision)
         this(turn, turn.situation(), turn.said(), turn.decision());
     }
 
-    /** A friendly close is no urging, thanks are no rating, and a yes ends no handover. */
+    /** Keeps 好的 from urging a ticket or ending a chat with staff, and 谢谢 from setting a score. */
     Decision politeness() {
         if (!(decision instanceof Decision.Confirm)
                 && decision.meant().only() instanceof FollowUpCommand.Urge urge
@@ -59,7 +59,7 @@ record ToneRules(Turn turn, Situation situation, Clause said, Decision decision)
                 : command;
     }
 
-    /** A grumble gets the question what has happened, and a threat to retaliate gets a word against it. */
+    /** Asks what happened if an angry message names no problem, and advises against a threatened revenge. */
     Decision anger() {
         Command only = turn.isChosen() ? null : decision.only();
         if (only != null && isGrumble(only)) {

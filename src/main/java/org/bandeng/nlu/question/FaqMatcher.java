@@ -19,7 +19,7 @@ import org.bandeng.nlu.TextVectorizer;
 
 /**
  * Finds the FAQ entry for a question. The match must be similar enough, better than the next entry and better than any other
- * training example. The thresholds were chosen by measurement (docs/understanding.md).
+ * training example. The thresholds were chosen by measurement (docs/measurements.md).
  */
 public final class FaqMatcher {
 

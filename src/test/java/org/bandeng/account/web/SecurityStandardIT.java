@@ -53,7 +53,7 @@ import org.springframework.web.reactive.result.method.RequestMappingInfo;
 import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Requirements of the OWASP standard that no other test covers, in the order of {@code docs/security.md}. */
+/** Requirements of the OWASP standard that no other test covers, in the order of {@code docs/reference/asvs.md}. */
 @Tag(Tags.SLOW)
 class SecurityStandardIT {
 

@@ -28,7 +28,7 @@ class RuleTest {
         String table = Stream.of(Rule.values())
                 .map(rule -> "| `%s` | %s |\n".formatted(rule.code(), english.getString("rule." + rule.code())))
                 .collect(Collectors.joining("", "| Rule | Purpose |\n| --- | --- |\n", "\n"));
-        Path page = Path.of("docs/understanding.md");
+        Path page = Path.of("docs/reference/rules.md");
         if (Boolean.getBoolean("update.docs")) {
             Files.writeString(
                     page, Files.readString(page).replaceFirst("\\| Rule \\| Purpose \\|\n(\\|.*\n)*\n", table));

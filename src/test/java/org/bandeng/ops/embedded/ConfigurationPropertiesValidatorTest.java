@@ -27,7 +27,7 @@ class ConfigurationPropertiesValidatorTest {
                 used.addAll(named(READ, file));
             }
         }
-        used.addAll(named(EXPLAINED, Path.of("docs/operations.md")));
+        used.addAll(named(EXPLAINED, Path.of("docs/reference/settings.md")));
         Stream.of(Fact.values()).forEach(fact -> used.add("bandeng.facts." + fact.code()));
 
         assertThat(used).hasSizeGreaterThan(30);

@@ -114,6 +114,7 @@ logging:
     org.bandeng: info
     # The application reports a startup failure itself, once and in plain language.
     org.springframework.boot.web.server.reactive.context: error
+    org.springframework.boot.SpringApplication: error
     org.springframework.boot.diagnostics.LoggingFailureAnalysisReporter: off
     # ErrorLoggingFilter logs these errors without the URL.
     org.springframework.boot.webflux.autoconfigure.error.AbstractErrorWebExceptionHandler: off

@@ -11,6 +11,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.community.settings.StoredSettings;
 import org.bandeng.crypto.RandomCodes;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.dao.DuplicateKeyException;
@@ -65,8 +66,10 @@ public class FirstAccount {
         boolean chosen = !properties.initialPassword().isBlank();
         if (chosen && !PasswordPolicy.isValidInitialPassword(properties.initialPassword())) {
             return Mono.error(new CannotStartException(
-                    "bandeng.admin.initial-password is too short, or one of the most common passwords.",
-                    "Choose another one with 12 to 72 characters."));
+                    new BilingualText(
+                            "bandeng.admin.initial-password is too short, or one of the most common passwords.",
+                            "管理员初始密码 bandeng.admin.initial-password 太短或太常见。"),
+                    new BilingualText("Choose another one with 12 to 72 characters.", "请换一个 12 到 72 个字符的密码。")));
         }
         String password = chosen ? properties.initialPassword() : random();
         return Mono.fromCallable(() -> encoder.encode(password))

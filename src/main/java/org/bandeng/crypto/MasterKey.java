@@ -9,6 +9,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.security.crypto.encrypt.BytesEncryptor;
@@ -89,8 +90,12 @@ class MasterKey {
         return tryDecrypt(current, bytes)
                 .or(() -> previous.flatMap(key -> tryDecrypt(key, bytes)))
                 .orElseThrow(() -> new CannotStartException(
-                        "The master key is not the one that this database was used with.",
-                        "Copy \"%s\" from the machine or the backup that has it, or set bandeng.master-key."
+                        new BilingualText(
+                                "The master key is not the one that this database was used with.",
+                                "主密钥与这个数据库原来使用的不一致。"),
+                        new BilingualText(
+                                        "Copy \"%s\" from the machine or the backup that has it, or set bandeng.master-key.",
+                                        "请从原服务器或备份中取回“%s”，或设置 bandeng.master-key。")
                                 .formatted(file)));
     }
 

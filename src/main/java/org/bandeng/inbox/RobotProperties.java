@@ -2,6 +2,8 @@ package org.bandeng.inbox;
 
 import java.time.Duration;
 import java.util.List;
+import org.bandeng.data.BilingualText;
+import org.bandeng.data.InvalidSettingException;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -24,8 +26,9 @@ record RobotProperties(
 
     RobotProperties {
         if (!url.matches("|https?://[!-~]+")) {
-            throw new IllegalArgumentException(
-                    "bandeng.robot.url must be the robot's whole webhook address, beginning with https://");
+            throw new InvalidSettingException(new BilingualText(
+                    "bandeng.robot.url must be the robot's whole webhook address, beginning with https://",
+                    "bandeng.robot.url 应为群机器人完整的 Webhook 地址，以 https:// 开头"));
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.bandeng.directory.importer.DirectoryMistakesException;
 import org.bandeng.ops.embedded.ConfiguredStores;
@@ -86,11 +87,13 @@ public final class Startup {
     private static final class NoBeans {}
 
     private static ConfigurableApplicationContext run(SpringApplication application, List<String> settings) {
+        LogEncoding.applyTo(application);
         try {
             return application.run(settings.toArray(String[]::new));
         } catch (AbandonedRunException e) {
             throw e;
         } catch (RuntimeException e) {
+            OneLineFailureReporter.reportIfUnexpected(e);
             throw new FailedException(e);
         }
     }
@@ -116,9 +119,11 @@ public final class Startup {
                 StoreFailure failure = StoreFailure.in(e).orElseThrow(() -> e);
                 if (outage.sinceFirstReading().compareTo(patience) >= 0) {
                     throw CannotStartException.temporary(
-                            "%s kept failing during the start for %d seconds: %s."
+                            new BilingualText(
+                                            "%s kept failing during the start for %d seconds: %s.",
+                                            "启动过程中 %s 持续出错 %d 秒：%s。")
                                     .formatted(failure.store(), patience.toSeconds(), failure.reason()),
-                            "Check its log and the network, and start again.",
+                            new BilingualText("Check its log and the network, and start again.", "请检查它的日志和网络，再重新启动。"),
                             null);
                 }
                 log.info("Waiting for {}, which failed during the start: {}", failure.store(), failure.reason());

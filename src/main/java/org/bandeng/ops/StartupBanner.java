@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.account.FirstAccount;
+import org.bandeng.data.BilingualText;
 import org.bandeng.ops.embedded.EmbeddedStoreInfo;
 import org.bandeng.wechat.WeChatAccount;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -31,48 +32,64 @@ class StartupBanner {
         if (environment.containsProperty(SettingArguments.COMMAND)) {
             return;
         }
-        log.info("Bandeng is ready.\n\n{}\n", String.join("\n", lines()));
+        List<BilingualText> lines = lines();
+        log.info(
+                "Bandeng is ready.\n\n{}\n",
+                lines.stream().map(BilingualText::english).collect(Collectors.joining("\n")));
+        log.info("小板凳已启动。\n\n{}\n", lines.stream().map(BilingualText::chinese).collect(Collectors.joining("\n")));
     }
 
-    private List<String> lines() {
+    private List<BilingualText> lines() {
         String address = "http://localhost:" + environment.getProperty("local.server.port", "8080");
         boolean sandbox = weChat.isSandbox();
-        List<String> lines = new ArrayList<>();
+        List<BilingualText> lines = new ArrayList<>();
         if (sandbox) {
-            lines.add(line("Resident's phone", address + "/simulator"));
+            lines.add(line("Resident's phone", "模拟手机", address + "/simulator"));
         }
-        lines.add(line("Staff inbox", address + "/inbox"));
-        lines.add(line("Staff login", login(firstAccount.password(), sandbox)));
+        lines.add(line("Staff inbox", "工作台", address + "/inbox"));
+        lines.add(line("Staff login", "登录账号", login(firstAccount.password(), sandbox)));
         lines.add(line(
                 "WeChat",
+                "公众号",
                 sandbox
-                        ? "sandbox, no account needed; connect a real one at /inbox/setup"
-                        : "account " + weChat.appId() + ", webhook at /wechat"));
-        lines.add(line("Data", embedded.dataDirectory().toString()));
-        lines.add(line("Embedded", stores()));
+                        ? new BilingualText(
+                                "sandbox, no account needed; connect a real one at /inbox/setup",
+                                "尚未接入，可直接试用；接入请打开 /inbox/setup")
+                        : new BilingualText("account %s, webhook at /wechat", "%s，消息推送地址为 /wechat")
+                                .formatted(weChat.appId())));
+        lines.add(line("Data", "数据目录", embedded.dataDirectory()));
+        lines.add(line("Embedded", "内置数据库", stores()));
         return lines;
     }
 
     /** Many people read logs. With a real WeChat account, this shows only the path of the password file. */
-    private String login(Optional<String> password, boolean sandbox) {
-        return password.map(word -> sandbox
-                        ? FirstAccount.USERNAME + " / " + word + "   (change it at /inbox/account)"
-                        : "%s, with the password in %s"
-                                .formatted(
-                                        FirstAccount.USERNAME,
-                                        embedded.dataDirectory().resolve("first-password")))
-                .orElse(FirstAccount.USERNAME + ", with the password that was set");
+    private BilingualText login(Optional<String> password, boolean sandbox) {
+        if (password.isEmpty()) {
+            return new BilingualText("%s, with the password that was set", "%s，使用已设置的密码")
+                    .formatted(FirstAccount.USERNAME);
+        }
+        return sandbox
+                ? new BilingualText("%s / %s   (change it at /inbox/account)", "%s，密码 %s （请到 /inbox/account 修改）")
+                        .formatted(FirstAccount.USERNAME, password.get())
+                : new BilingualText("%s, with the password in %s", "%s，密码见文件 %s")
+                        .formatted(
+                                FirstAccount.USERNAME, embedded.dataDirectory().resolve("first-password"));
     }
 
-    private String stores() {
-        String stores = embedded.portByName().entrySet().stream()
+    private BilingualText stores() {
+        return embedded.portByName().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .map(store -> "%s on 127.0.0.1:%d".formatted(store.getKey(), store.getValue()))
-                .collect(Collectors.joining(", "));
-        return stores.isEmpty() ? "nothing; PostgreSQL and Redis are those that were configured" : stores;
+                .map(store -> new BilingualText("%s on 127.0.0.1:%d", "%s 127.0.0.1:%d")
+                        .formatted(store.getKey(), store.getValue()))
+                .reduce(new BilingualText("%s, %s", "%s，%s")::formatted)
+                .orElseGet(() -> new BilingualText(
+                        "nothing; PostgreSQL and Redis are those that were configured",
+                        "未启用，使用自备的 PostgreSQL 和 Redis"));
     }
 
-    private static String line(String name, String value) {
-        return "  %-17s %s".formatted(name, value);
+    /** A Chinese character takes two columns. */
+    private static BilingualText line(String english, String chinese, Object value) {
+        return new BilingualText("  %-17s %s", "  %-" + (17 - chinese.length()) + "s %s")
+                .formatted(new BilingualText(english, chinese), value);
     }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.settings.StoredSettings;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.bandeng.wechat.PlaceQrCodes;
 import org.bandeng.wechat.WeChatAccount;
@@ -52,8 +53,12 @@ class SandboxGuard implements InitializingBean {
 
     private static CannotStartException missingAccount() {
         return new CannotStartException(
-                "These data belong to a real official account, but bandeng.wechat.app-id is not set.",
-                "Set BANDENG_WECHAT_APP_ID, _SECRET, _TOKEN and _ENCODING_AES_KEY as before."
-                        + " A sandbox needs data of its own: --bandeng.data-dir=/another/folder, without spring.r2dbc.url.");
+                new BilingualText(
+                        "These data belong to a real official account, but bandeng.wechat.app-id is not set.",
+                        "这份数据属于正式公众号，但没有设置 bandeng.wechat.app-id。"),
+                new BilingualText(
+                        "Set BANDENG_WECHAT_APP_ID, _SECRET, _TOKEN and _ENCODING_AES_KEY as before."
+                                + " A sandbox needs data of its own: --bandeng.data-dir=/another/folder, without spring.r2dbc.url.",
+                        "请照原样设置 BANDENG_WECHAT_APP_ID、_SECRET、_TOKEN 和 _ENCODING_AES_KEY。如果只想试用，请去掉 spring.r2dbc.url，另用一个数据目录：--bandeng.data-dir=/another/folder"));
     }
 }

@@ -44,7 +44,8 @@ class MasterKeyTest {
         String encrypted = new MasterKey("the right key", "", data).encrypt(KEY);
 
         assertThatThrownBy(() -> new MasterKey("another key", "", data).decrypt(encrypted))
-                .isInstanceOfSatisfying(CannotStartException.class, problem -> assertThat(problem.remedy())
-                        .contains("bandeng.master-key"));
+                .isInstanceOfSatisfying(
+                        CannotStartException.class,
+                        problem -> assertThat(problem.explanation().english()).contains("bandeng.master-key"));
     }
 }

@@ -35,6 +35,13 @@ public final class PackagedProgram implements AutoCloseable {
         return launch(command(dataDirectory, arguments));
     }
 
+    /** Starts it with ASCII as the system's encoding, as systemd may. */
+    public static PackagedProgram launchWithoutLocale(Path dataDirectory, String... arguments) {
+        ProcessBuilder builder = new ProcessBuilder(command(dataDirectory, arguments));
+        builder.environment().put("LC_ALL", "C");
+        return launch(builder);
+    }
+
     /** Starts it where {@code unshare} fails, as in most containers. That matters only to root. */
     public static PackagedProgram launchWithoutNamespaces(Path dataDirectory, String... arguments) throws IOException {
         Path programs = TestEnvironment.temporary();

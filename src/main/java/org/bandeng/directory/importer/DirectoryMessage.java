@@ -28,6 +28,13 @@ public record DirectoryMessage(String file, String rows, String column, String k
                 + CellText.oneLine(MessageFormat.format(english().getString(key), arguments.toArray()));
     }
 
+    /** Formats the message as one Chinese line for the console. */
+    public String inChinese() {
+        String format = ResourceBundle.getBundle("messages", Locale.ROOT).getString(key);
+        return file + (rows.isEmpty() ? "" : " 第 " + rows + " 行") + (column.isEmpty() ? "" : "“" + column + "”列") + "："
+                + CellText.oneLine(MessageFormat.format(format, arguments.toArray()));
+    }
+
     static ResourceBundle english() {
         return ResourceBundle.getBundle("messages", Locale.ENGLISH);
     }

@@ -1,6 +1,8 @@
 package org.bandeng.media.speech;
 
 import java.time.Duration;
+import org.bandeng.data.BilingualText;
+import org.bandeng.data.InvalidSettingException;
 import org.bandeng.data.outside.ServiceConnection;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -35,18 +37,24 @@ record SpeechProperties(
     SpeechProperties {
         url = url.strip().replaceFirst("/+$", "");
         if (!url.isEmpty() && !url.matches("https?://[^\\s/?#@{}]+(/[^\\s?#{}]*)?")) {
-            throw new IllegalArgumentException(
-                    "bandeng.speech.url must be a base URL such as http://localhost:8000/v1");
+            throw new InvalidSettingException(new BilingualText(
+                    "bandeng.speech.url must be a base URL such as http://localhost:8000/v1",
+                    "bandeng.speech.url 应写成 http://localhost:8000/v1 这样的地址"));
         }
         if (!url.isEmpty() && provider == null) {
-            throw new IllegalArgumentException(
-                    "bandeng.speech.url needs bandeng.speech.provider: qwen, funasr or whisper");
+            throw new InvalidSettingException(new BilingualText(
+                    "bandeng.speech.url needs bandeng.speech.provider: qwen, funasr or whisper",
+                    "设置了 bandeng.speech.url，就要把 bandeng.speech.provider 设为 qwen、funasr 或 whisper"));
         }
         if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(LONGEST_TIMEOUT) > 0) {
-            throw new IllegalArgumentException("bandeng.speech.timeout must be above 0s and at most 60s");
+            throw new InvalidSettingException(new BilingualText(
+                    "bandeng.speech.timeout must be above 0s and at most 60s",
+                    "bandeng.speech.timeout 应大于 0s，且不超过 60s"));
         }
         if (dailyCalls < 0) {
-            throw new IllegalArgumentException("bandeng.speech.daily-calls cannot be negative; 0 means no limit");
+            throw new InvalidSettingException(new BilingualText(
+                    "bandeng.speech.daily-calls cannot be negative; 0 means no limit",
+                    "bandeng.speech.daily-calls 不能是负数，0 表示不限"));
         }
     }
 

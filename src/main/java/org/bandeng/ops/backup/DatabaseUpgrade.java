@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.CommunityProperties;
 import org.bandeng.crypto.MasterKeyCheck;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.bandeng.directory.importer.DirectoryCheck;
 import org.bandeng.publishing.DialogRelease;
@@ -105,8 +106,12 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
     private void requireNoLaterRelease(MigrationInfoService migrations) {
         if (Stream.of(migrations.applied()).anyMatch(each -> each.getState() == MigrationState.FUTURE_SUCCESS)) {
             throw new CannotStartException(
-                    "A later release of Bandeng has changed the tables of this database.",
-                    "Start that release, or go back with its command \"rollback\"; see docs/updating.md.");
+                    new BilingualText(
+                            "A later release of Bandeng has changed the tables of this database.",
+                            "这个数据库已被更高版本的小板凳升级过。"),
+                    new BilingualText(
+                            "Start that release, or go back with its command \"rollback\"; see docs/updating.md.",
+                            "请启动那个版本，或用它的 rollback 命令回退，见 docs/zh/backup.md。"));
         }
     }
 
@@ -117,6 +122,7 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
         } catch (ProblemsException invalid) {
             if (tablesChange) {
                 log.error("The update was not started, and nothing was changed. The previous release can still run.");
+                log.error("升级没有开始，数据没有改动，原来的版本仍可运行。");
                 throw invalid;
             }
             log.warn("The scripts in {} have errors and were not updated: {}", dialogs.folder(), invalid.getMessage());
@@ -144,9 +150,11 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
             DirectoryCheck.check(context.getBean(CommunityProperties.class).importFiles(), connection);
         } catch (IOException | SQLException e) {
             throw new CannotStartException(
-                    "The master key and the directory files could not be checked before the update: %s."
+                    new BilingualText(
+                                    "The master key and the directory files could not be checked before the update: %s.",
+                                    "升级前无法检查主密钥和要导入的文件：%s。")
                             .formatted(e.getMessage()),
-                    "Correct that and start again; nothing was changed.",
+                    new BilingualText("Correct that and start again; nothing was changed.", "请排除问题后重新启动，数据没有改动。"),
                     e);
         }
     }
@@ -157,9 +165,14 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
             Backup.writeWithoutMedia(connection, file, DialogBackup.ofFolder(dialogs.folder()));
         } catch (IOException | SQLException e) {
             throw new CannotStartException(
-                    "The database must be changed for this release, but could not be saved before: %s."
+                    new BilingualText(
+                                    "The database must be changed for this release, but could not be saved before: %s.",
+                                    "这个版本需要升级数据库，但升级前的自动备份失败：%s。")
                             .formatted(e.getMessage()),
-                    "Make room in \"%s\" and start again; nothing was changed.".formatted(backups),
+                    new BilingualText(
+                                    "Make room in \"%s\" and start again; nothing was changed.",
+                                    "请为“%s”腾出磁盘空间后重新启动，数据没有改动。")
+                            .formatted(backups),
                     e);
         }
     }
@@ -174,9 +187,11 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
                     .migrate();
         } catch (FlywayException e) {
             throw new CannotStartException(
-                    "The tables could not be changed for this release: %s"
+                    new BilingualText("The tables could not be changed for this release: %s", "数据表升级失败：%s。")
                             .formatted(String.valueOf(e.getMessage()).replaceAll("\\s+", " ")),
-                    "Nothing was changed. Start the previous release, and report this message.",
+                    new BilingualText(
+                            "Nothing was changed. Start the previous release, and report this message.",
+                            "数据没有改动。请先启动原来的版本，再把这条消息反馈给开发者。"),
                     e);
         }
     }

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 
 /**
@@ -109,16 +110,16 @@ final class ChildProcess {
         while (process.isAlive() && Files.exists(pidFile)) {
             if (Instant.now().isAfter(end)) {
                 throw new CannotStartException(
-                        "Process %d of an earlier run (%s) does not stop."
+                        new BilingualText("Process %d of an earlier run (%s) does not stop.", "上次运行留下的进程 %d（%s）无法停止。")
                                 .formatted(
                                         process.pid(), process.info().command().orElse("")),
-                        "Stop it by hand and start again; nothing is lost.");
+                        new BilingualText("Stop it by hand and start again; nothing is lost.", "请手动停止它，再重新启动，数据不会丢失。"));
             }
             try {
                 Thread.sleep(POLL_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new CannotStartException("The start was interrupted.", "Start again.", e);
+                throw CannotStartException.interrupted(e);
             }
         }
     }

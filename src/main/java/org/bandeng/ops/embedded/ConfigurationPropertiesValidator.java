@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.bandeng.yaml.ClosestName;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -61,14 +62,16 @@ final class ConfigurationPropertiesValidator {
     }
 
     private static void reportUnknown(String name, String meant, boolean inEnvironment) {
-        String problem = "There is no setting \"%s\".".formatted(name);
-        String remedy = "Did you mean \"%s\"? docs/operations.md lists them all."
+        BilingualText problem = new BilingualText("There is no setting \"%s\".", "没有“%s”这项设置。").formatted(name);
+        BilingualText remedy = new BilingualText(
+                        "Did you mean \"%s\"? docs/reference/settings.md lists them all.",
+                        "是不是想写“%s”？全部设置见 docs/reference/settings.md。")
                 .formatted(inEnvironment ? meant.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT) : meant);
         if (!inEnvironment) {
             throw new CannotStartException(problem, remedy);
         }
         // Kubernetes sets BANDENG_PORT and others for a service of that name.
-        log.warn("{} {}", problem, remedy);
+        log.warn("{}", problem.then(remedy));
     }
 
     /** Returns the types of Bandeng's settings by name. */

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -63,11 +64,14 @@ public final class ConfiguredStores {
         String url = environment.getProperty("spring.flyway.url", "");
         if (!url.startsWith("jdbc:postgresql:")) {
             throw new CannotStartException(
-                    "spring.r2dbc.url is no address of a PostgreSQL.",
-                    "Set it to r2dbc:postgresql://host:5432/database.");
+                    new BilingualText(
+                            "spring.r2dbc.url is no address of a PostgreSQL.", "spring.r2dbc.url 不是 PostgreSQL 的地址。"),
+                    new BilingualText(
+                            "Set it to r2dbc:postgresql://host:5432/database.",
+                            "请按这个格式填写：r2dbc:postgresql://host:5432/database"));
         }
         String place = url.replaceFirst("jdbc:", "").replaceFirst("\\?.*", "");
-        await("PostgreSQL at " + place, "spring.r2dbc.url", () -> {
+        await("PostgreSQL", place, "spring.r2dbc.url", () -> {
             try (Connection connection = DriverManager.getConnection(
                     url,
                     environment.getProperty("spring.flyway.user"),
@@ -77,8 +81,11 @@ public final class ConfiguredStores {
                 if (e.getSQLState() != null
                         && FATAL_SQL_STATES.contains(e.getSQLState().substring(0, 2))) {
                     throw new CannotStartException(
-                            "PostgreSQL at %s refuses the connection: %s.".formatted(place, e.getMessage()),
-                            "Correct spring.r2dbc.username, spring.r2dbc.password or the database in spring.r2dbc.url.",
+                            new BilingualText("PostgreSQL at %s refuses the connection: %s.", "PostgreSQL（%s）拒绝连接：%s。")
+                                    .formatted(place, e.getMessage()),
+                            new BilingualText(
+                                    "Correct spring.r2dbc.username, spring.r2dbc.password or the database in spring.r2dbc.url.",
+                                    "请检查用户名 spring.r2dbc.username、密码 spring.r2dbc.password，以及 spring.r2dbc.url 中的数据库名。"),
                             e);
                 }
                 return Optional.of(String.valueOf(e.getMessage()).replaceFirst("\\.$", ""));
@@ -100,7 +107,7 @@ public final class ConfiguredStores {
         String place = uri.getHost() + ":" + uri.getPort();
         RedisClient client = RedisClient.create(uri);
         try {
-            await("Redis at " + place, "spring.data.redis.url", () -> {
+            await("Redis", place, "spring.data.redis.url", () -> {
                 try (StatefulRedisConnection<String, String> connection = client.connect()) {
                     return connection.sync().ping().equals("PONG")
                             ? Optional.empty()
@@ -111,9 +118,11 @@ public final class ConfiguredStores {
                     if (cause instanceof RedisCommandExecutionException
                             && (message.contains("WRONGPASS") || message.contains("AUTH"))) {
                         throw new CannotStartException(
-                                "Redis at %s refuses the connection: %s."
+                                new BilingualText("Redis at %s refuses the connection: %s.", "Redis（%s）拒绝连接：%s。")
                                         .formatted(place, message.replaceFirst("\\.$", "")),
-                                "Correct spring.data.redis.password, or the password in spring.data.redis.url.",
+                                new BilingualText(
+                                        "Correct spring.data.redis.password, or the password in spring.data.redis.url.",
+                                        "请检查密码 spring.data.redis.password，或 spring.data.redis.url 中的密码。"),
                                 e);
                     }
                     return Optional.of(message);
@@ -144,7 +153,7 @@ public final class ConfiguredStores {
     }
 
     /** @param attempt returns why the store is unavailable, or empty if it answers */
-    private void await(String store, String setting, Supplier<Optional<String>> attempt) {
+    private void await(String store, String place, String setting, Supplier<Optional<String>> attempt) {
         Instant end = Instant.now().plus(timeout);
         Instant report = Instant.now();
         Optional<String> problem = attempt.get();
@@ -152,12 +161,16 @@ public final class ConfiguredStores {
             Instant now = Instant.now();
             if (now.isAfter(end)) {
                 throw CannotStartException.temporary(
-                        "%s did not answer for %d seconds: %s.".formatted(store, timeout.toSeconds(), problem.get()),
-                        "Start it, or correct %s.".formatted(setting),
+                        new BilingualText("%s at %s did not answer for %d seconds: %s.", "%s（%s）在 %d 秒内没有响应：%s。")
+                                .formatted(store, place, timeout.toSeconds(), problem.get()),
+                        new BilingualText("Start it, or correct %s.", "请先启动它，或检查 %s。").formatted(setting),
                         null);
             }
             if (!now.isBefore(report)) {
-                log.info("Waiting for {}, which {} names: {}", store, setting, problem.get());
+                log.info(
+                        "{}",
+                        new BilingualText("Waiting for %s at %s, which %s names: %s", "正在等待 %s（%s，来自 %s）：%s")
+                                .formatted(store, place, setting, problem.get()));
                 report = now.plus(LOG_INTERVAL);
             }
             pause();
@@ -170,7 +183,7 @@ public final class ConfiguredStores {
             Thread.sleep(RETRY_DELAY.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CannotStartException("The start was interrupted.", "Start again.", e);
+            throw CannotStartException.interrupted(e);
         }
     }
 }

@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +40,10 @@ final class DataDirectory implements AutoCloseable {
         String owner = Files.exists(folder) ? Files.getOwner(folder).getName() : "root";
         if (!owner.equals("root") && System.getProperty("user.name").equals("root")) {
             throw new CannotStartException(
-                    "The data in \"%s\" belong to the user %s.".formatted(path, owner),
-                    "Run this as that user: sudo -u %s …".formatted(owner));
+                    new BilingualText("The data in \"%s\" belong to the user %s.", "“%s”中的数据属于用户 %s。")
+                            .formatted(path, owner),
+                    new BilingualText("Run this as that user: sudo -u %s …", "请以该用户的身份运行：sudo -u %s …")
+                            .formatted(owner));
         }
     }
 
@@ -58,11 +61,16 @@ final class DataDirectory implements AutoCloseable {
                     StandardOpenOption.READ,
                     StandardOpenOption.WRITE);
             if (lock(channel) == null) {
-                String holder = holder(channel);
+                BilingualText holder = holder(channel);
                 channel.close();
                 throw CannotStartException.temporary(
-                        "The data directory \"%s\" is in use by another Bandeng%s.".formatted(path, holder),
-                        "Stop that program, or start this one with a folder of its own: --bandeng.data-dir=/another/folder",
+                        new BilingualText(
+                                        "The data directory \"%s\" is in use by another Bandeng%s.",
+                                        "数据目录“%s”正被另一个小板凳%s使用。")
+                                .formatted(path, holder),
+                        new BilingualText(
+                                "Stop that program, or start this one with a folder of its own: --bandeng.data-dir=/another/folder",
+                                "请先停止它，或另用一个数据目录：--bandeng.data-dir=/another/folder"),
                         null);
             }
             channel.truncate(0);
@@ -73,11 +81,18 @@ final class DataDirectory implements AutoCloseable {
             HELD.add(path.toAbsolutePath().normalize());
             return new DataDirectory(path, channel);
         } catch (IOException e) {
-            throw new CannotStartException(
-                    "The data directory \"%s\" cannot be used: %s".formatted(path, e),
-                    "Make it a folder that this user may write, or choose another one: --bandeng.data-dir=/another/folder",
-                    e);
+            throw unusable(path, e);
         }
+    }
+
+    static CannotStartException unusable(Path path, IOException e) {
+        return new CannotStartException(
+                new BilingualText("The data directory \"%s\" cannot be used: %s", "数据目录“%s”无法使用：%s。")
+                        .formatted(path, e),
+                new BilingualText(
+                        "Make it a folder that this user may write, or choose another one: --bandeng.data-dir=/another/folder",
+                        "请确认它是目录，且当前用户可以读写其中的所有文件；或换一个目录：--bandeng.data-dir=/another/folder"),
+                e);
     }
 
     /** Returns whether a running instance has locked the directory. */
@@ -102,11 +117,11 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static String holder(FileChannel channel) throws IOException {
+    private static BilingualText holder(FileChannel channel) throws IOException {
         ByteBuffer pid = ByteBuffer.allocate(20);
         channel.read(pid, 0);
         String text = new String(pid.array(), 0, pid.position(), StandardCharsets.US_ASCII);
-        return text.isBlank() ? "" : " (process " + text + ")";
+        return text.isBlank() ? BilingualText.EMPTY : new BilingualText(" (process %s)", "（进程 %s）").formatted(text);
     }
 
     /** Returns an owner-only subdirectory, creating it if necessary. */
@@ -121,9 +136,14 @@ final class DataDirectory implements AutoCloseable {
                 Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
             } catch (FileSystemException e) {
                 throw new CannotStartException(
-                        "The folder \"%s\" belongs to somebody else, who could read and change what is in it."
+                        new BilingualText(
+                                        "The folder \"%s\" belongs to somebody else, who could read and change what is in it.",
+                                        "目录“%s”属于其他用户，对方可以读取和修改其中的数据。")
                                 .formatted(folder),
-                        "Give it to the user that runs Bandeng: chown -R USER \"%s\"".formatted(folder),
+                        new BilingualText(
+                                        "Give it to the user that runs Bandeng: chown -R USER \"%s\"",
+                                        "请把属主改为运行小板凳的用户：chown -R 用户名 \"%s\"")
+                                .formatted(folder),
                         e);
             }
         }

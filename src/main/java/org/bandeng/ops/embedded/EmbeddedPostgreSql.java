@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
@@ -171,9 +172,13 @@ final class EmbeddedPostgreSql implements AutoCloseable {
                     .waitFor();
             if (result != 0) {
                 throw CannotStartException.temporary(
-                        "The embedded PostgreSQL has a problem: %s %s ended with code %d."
+                        new BilingualText(
+                                        "The embedded PostgreSQL has a problem: %s %s ended with code %d.",
+                                        "内置 PostgreSQL 出错：%s %s 的退出码为 %d。")
                                 .formatted(program, arguments[0], result),
-                        "Read \"%s\"; or use a PostgreSQL of your own: --spring.r2dbc.url=r2dbc:postgresql://host/database"
+                        new BilingualText(
+                                        "Read \"%s\"; or use a PostgreSQL of your own: --spring.r2dbc.url=r2dbc:postgresql://host/database",
+                                        "详情请看“%s”；也可以连接自备的 PostgreSQL：--spring.r2dbc.url=r2dbc:postgresql://host/database")
                                 .formatted(log),
                         null);
             }
@@ -181,7 +186,7 @@ final class EmbeddedPostgreSql implements AutoCloseable {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CannotStartException("The start was interrupted.", "Start again.", e);
+            throw CannotStartException.interrupted(e);
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.springframework.core.io.ClassPathResource;
 
@@ -90,8 +91,10 @@ final class EmbeddedRedis implements AutoCloseable {
             }
         }
         throw new CannotStartException(
-                "The embedded Redis does not start.",
-                "Read \"%s\"; or use a Redis of your own: --spring.data.redis.url=redis://host:6379"
+                new BilingualText("The embedded Redis does not start.", "内置 Redis 启动失败。"),
+                new BilingualText(
+                                "Read \"%s\"; or use a Redis of your own: --spring.data.redis.url=redis://host:6379",
+                                "详情请看“%s”；也可以连接自备的 Redis：--spring.data.redis.url=redis://host:6379")
                         .formatted(folder.resolve("redis.log")));
     }
 
@@ -130,15 +133,23 @@ final class EmbeddedRedis implements AutoCloseable {
     private static Path unpack(Path folder) throws IOException {
         if (Files.exists(folder.resolve(APPEND_ONLY_FOLDER))) {
             throw new CannotStartException(
-                    "The data in \"%s\" are of an installed Redis, which is no longer there.".formatted(folder),
-                    "Install Redis or Valkey again, such as with: apt install redis-server");
+                    new BilingualText(
+                                    "The data in \"%s\" are of an installed Redis, which is no longer there.",
+                                    "“%s”中的数据由系统安装的 Redis 写入，但本机现在找不到它。")
+                            .formatted(folder),
+                    new BilingualText(
+                            "Install Redis or Valkey again, such as with: apt install redis-server",
+                            "请安装 Redis 或 Valkey（7 或更高版本），例如：apt install redis-server"));
         }
         String platform = System.getProperty("os.name") + " " + System.getProperty("os.arch");
         ClassPathResource packed = new ClassPathResource(BINARIES.getOrDefault(platform, "none"));
         if (!packed.exists()) {
             throw new CannotStartException(
-                    "There is no embedded Redis for %s.".formatted(platform),
-                    "Use a Redis of your own: --spring.data.redis.url=redis://host:6379");
+                    new BilingualText("There is no embedded Redis for %s.", "程序没有自带适用于 %s 的 Redis。")
+                            .formatted(platform),
+                    new BilingualText(
+                            "Use a Redis of your own: --spring.data.redis.url=redis://host:6379",
+                            "请连接自备的 Redis：--spring.data.redis.url=redis://host:6379"));
         }
         Path program = folder.resolve("redis-server");
         try (InputStream in = packed.getInputStream()) {
@@ -194,7 +205,7 @@ final class EmbeddedRedis implements AutoCloseable {
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CannotStartException("The start was interrupted.", "Start again.", e);
+            throw CannotStartException.interrupted(e);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.SpringApplication;
@@ -53,10 +54,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
             beans.registerSingleton("embedded", new EmbeddedStoreInfo(path, ports));
         } catch (IOException e) {
             opened.close();
-            throw new CannotStartException(
-                    "The data directory \"%s\" cannot be used: %s".formatted(path, e),
-                    "Make it a folder that this user may write, or choose another one: --bandeng.data-dir=/another/folder",
-                    e);
+            throw DataDirectory.unusable(path, e);
         } catch (RuntimeException e) {
             opened.close();
             throw e;
@@ -105,8 +103,10 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
         boolean needsData = !command.isEmpty() && !command.equals("restore");
         if (needsData && !Files.exists(path.resolve("postgresql"))) {
             throw new CannotStartException(
-                    "There are no data in \"%s\".".formatted(path),
-                    "Run the command with the settings of the program: --bandeng.data-dir=/its/folder");
+                    new BilingualText("There are no data in \"%s\".", "“%s”中没有数据。").formatted(path),
+                    new BilingualText(
+                            "Run the command with the settings of the program: --bandeng.data-dir=/its/folder",
+                            "请使用与服务相同的设置运行这条命令：--bandeng.data-dir=/its/folder"));
         }
         DataDirectory directory = opened.add(DataDirectory.acquire(path));
         if (ownRedis) {
@@ -152,12 +152,15 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
             throw e.getCause() instanceof CannotStartException reason
                     ? reason
                     : new CannotStartException(
-                            "The embedded PostgreSQL does not start: %s.".formatted(e.getCause()),
-                            "Choose another folder for it: --bandeng.data-dir=/another/folder",
+                            new BilingualText("The embedded PostgreSQL does not start: %s.", "内置 PostgreSQL 启动失败：%s。")
+                                    .formatted(e.getCause()),
+                            new BilingualText(
+                                    "Choose another folder for it: --bandeng.data-dir=/another/folder",
+                                    "请检查数据目录的属主和剩余空间；首次安装也可以换一个目录：--bandeng.data-dir=/another/folder"),
                             e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CannotStartException("The start was interrupted.", "Start again.", e);
+            throw CannotStartException.interrupted(e);
         }
     }
 
@@ -183,8 +186,10 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
         }
         if (createsDatabase) {
             throw new CannotStartException(
-                    "%s is set, but %s is not.".formatted(password, address),
-                    "Set the address too, or remove the password to use the embedded store.");
+                    new BilingualText("%s is set, but %s is not.", "设置了 %s，但没有设置 %s。").formatted(password, address),
+                    new BilingualText(
+                            "Set the address too, or remove the password to use the embedded store.",
+                            "请补上地址；如果要用内置数据库，请去掉密码。"));
         }
         log.warn("{} is ignored, because {} is not set. The embedded store is used.", password, address);
     }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.FileSystemUtils;
@@ -64,8 +65,14 @@ record PostgreSqlInstallation(Path folder, int version) {
         }
         if (needed.isPresent() && needed.get() != BUNDLED_VERSION) {
             throw new CannotStartException(
-                    "The data in \"%s\" are of PostgreSQL %d, which is not installed.".formatted(data, needed.get()),
-                    "Install that version again, such as with: apt install postgresql-%d".formatted(needed.get()));
+                    new BilingualText(
+                                    "The data in \"%s\" are of PostgreSQL %d, which is not installed.",
+                                    "“%s”中的数据需要 PostgreSQL %d，但本机没有安装。")
+                            .formatted(data, needed.get()),
+                    new BilingualText(
+                                    "Install that version again, such as with: apt install postgresql-%d",
+                                    "请安装该版本，例如：apt install postgresql-%d")
+                            .formatted(needed.get()));
         }
         return unpack(unpacked);
     }
@@ -104,8 +111,13 @@ record PostgreSqlInstallation(Path folder, int version) {
         ClassPathResource packed = new ClassPathResource(ARCHIVES.getOrDefault(platform, "none"));
         if (!packed.exists()) {
             throw new CannotStartException(
-                    "No PostgreSQL is installed, and there is none for %s in the program.".formatted(platform),
-                    "Install PostgreSQL; or use one that runs: --spring.r2dbc.url=r2dbc:postgresql://host/database");
+                    new BilingualText(
+                                    "No PostgreSQL is installed, and there is none for %s in the program.",
+                                    "本机没有安装 PostgreSQL，程序也没有自带适用于 %s 的版本。")
+                            .formatted(platform),
+                    new BilingualText(
+                            "Install PostgreSQL; or use one that runs: --spring.r2dbc.url=r2dbc:postgresql://host/database",
+                            "请安装 PostgreSQL，或连接现有的：--spring.r2dbc.url=r2dbc:postgresql://host/database"));
         }
         // The name includes the archive's size, so another build of the same version is unpacked again.
         Path folder = parent.resolve("postgresql-%d-%d".formatted(BUNDLED_VERSION, packed.contentLength()));

@@ -6,6 +6,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 
 /** Lets root start PostgreSQL, which refuses to run as root. */
@@ -52,8 +53,12 @@ final class UnprivilegedUser {
             return AS_NOBODY;
         }
         throw new CannotStartException(
-                "PostgreSQL refuses to run as root, and neither \"unshare --user\" nor \"setpriv\" works here.",
-                "Run Bandeng as another user; or use a PostgreSQL of your own: --spring.r2dbc.url=r2dbc:postgresql://host/database");
+                new BilingualText(
+                        "PostgreSQL refuses to run as root, and neither \"unshare --user\" nor \"setpriv\" works here.",
+                        "PostgreSQL 不允许以 root 运行，而这台机器上 unshare --user 和 setpriv 都不可用。"),
+                new BilingualText(
+                        "Run Bandeng as another user; or use a PostgreSQL of your own: --spring.r2dbc.url=r2dbc:postgresql://host/database",
+                        "请改用普通用户启动，或连接自备的 PostgreSQL：--spring.r2dbc.url=r2dbc:postgresql://host/database"));
     }
 
     private static boolean works(List<String> prefix) {
@@ -65,7 +70,7 @@ final class UnprivilegedUser {
             return trial.waitFor() == 0;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CannotStartException("The start was interrupted.", "Start again.", e);
+            throw CannotStartException.interrupted(e);
         } catch (IOException notInstalled) {
             return false;
         }

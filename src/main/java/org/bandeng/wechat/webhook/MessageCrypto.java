@@ -10,6 +10,8 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.bandeng.crypto.RandomCodes;
+import org.bandeng.data.BilingualText;
+import org.bandeng.data.InvalidSettingException;
 
 /**
  * The cipher of the safe mode: AES-256-CBC over 16 random bytes, the length in 4 bytes, the message and the app id, padded
@@ -32,8 +34,10 @@ public final class MessageCrypto {
      */
     public MessageCrypto(String encodingAesKey, String appId) {
         if (!encodingAesKey.matches("[A-Za-z0-9+/]{43}")) {
-            throw new IllegalArgumentException("The EncodingAESKey must have 43 letters and digits, this one has "
-                    + encodingAesKey.length() + " characters; copy it again from the console");
+            throw new InvalidSettingException(new BilingualText(
+                            "The EncodingAESKey must have 43 letters and digits, this one has %d characters; copy it again from the console",
+                            "EncodingAESKey 应为 43 位字母和数字，现在是 %d 位，需要从微信开发者平台重新复制")
+                    .formatted(encodingAesKey.length()));
         }
         // The last character often has spare bits set; Base64 lets them pass, stricter decoders do not.
         this.key = Base64.getDecoder().decode(encodingAesKey + "=");

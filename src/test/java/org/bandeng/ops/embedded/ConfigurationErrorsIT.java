@@ -106,10 +106,23 @@ class ConfigurationErrorsIT {
     @Test
     void aValueThatCannotBeRead() {
         PackagedProgram program =
-                PackagedProgram.launch(TestEnvironment.temporary(), "--bandeng.wechat.call-timeout=soon");
+                PackagedProgram.launchWithoutLocale(TestEnvironment.temporary(), "--bandeng.wechat.call-timeout=soon");
 
         assertThat(program.ended()).as(program.console()).isEqualTo(WRONG_CONFIGURATION);
         saysOnce(program.console(), "bandeng.wechat.call-timeout is \"soon\", which cannot be read");
+    }
+
+    @Test
+    void aBrokenSettingsFile() throws IOException {
+        Path file = Files.writeString(
+                TestEnvironment.temporary().resolve("application.yaml"), "a:\n  password: hidden: b\n");
+
+        PackagedProgram program = PackagedProgram.launchWithoutLocale(
+                TestEnvironment.temporary(), "--spring.config.additional-location=" + file);
+
+        assertThat(program.ended()).isOne();
+        saysOnce(program.console(), "line 2, column 19");
+        assertThat(program.console()).contains("第 2 行第 19 列").doesNotContain("hidden");
     }
 
     @Test
@@ -181,7 +194,7 @@ class ConfigurationErrorsIT {
         startedOn(PreparedData.directory(), "--bandeng.dialogs.path=" + dialogs);
 
         assertThat(output.own())
-                .contains("repair.yaml:5:5:", "did you mean \"say\"")
+                .contains("repair.yaml:5:5:", "对话脚本有误", "did you mean \"say\"")
                 .doesNotContain("\tat ");
     }
 
@@ -193,7 +206,7 @@ class ConfigurationErrorsIT {
         startedOn(PreparedData.directory(), "--bandeng.community.import=" + file);
 
         assertThat(output.own())
-                .contains("places.csv: row 2: column unit", "needs a building")
+                .contains("places.csv: row 2: column unit", "needs a building", "places.csv 第 2 行“unit”列：")
                 .doesNotContain("\tat ");
     }
 
@@ -207,6 +220,7 @@ class ConfigurationErrorsIT {
                 .singleElement()
                 .asString()
                 .contains(remedy);
+        assertThat(console).containsOnlyOnce("小板凳无法启动。");
         assertThat(console).doesNotContain("\tat ");
     }
 

@@ -43,7 +43,7 @@ class StartupChecksTest {
         assertThatThrownBy(() -> StartupChecks.check(settings))
                 .isInstanceOfSatisfying(CannotStartException.class, refused -> {
                     assertThat(refused).hasMessageContaining(problem);
-                    assertThat(refused.remedy()).contains(remedy);
+                    assertThat(refused.explanation().english()).contains(remedy);
                     assertThat(refused.getExitCode()).isEqualTo(CannotStartException.WRONG_CONFIGURATION);
                 });
     }

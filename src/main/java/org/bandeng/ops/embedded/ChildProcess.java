@@ -1,6 +1,8 @@
 package org.bandeng.ops.embedded;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,14 +85,31 @@ final class ChildProcess {
         }
     }
 
-    private static Optional<ProcessHandle> running(Path pidFile, Pattern program) throws IOException {
-        List<String> lines = Files.readAllLines(pidFile);
+    static Optional<ProcessHandle> running(Path pidFile, Pattern program) throws IOException {
+        List<String> lines = new String(Files.readAllBytes(pidFile), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
         if (lines.isEmpty() || !lines.get(0).strip().matches("[0-9]{1,9}")) {
             return Optional.empty();
         }
         return ProcessHandle.of(Long.parseLong(lines.get(0).strip()))
                 .filter(ProcessHandle::isAlive)
-                .filter(running -> program.matcher(commandOf(running)).find());
+                .filter(running -> program.matcher(commandOf(running)).find())
+                .filter(running -> !worksElsewhere(running, pidFile.resolveSibling("."), lines));
+    }
+
+    /** A copied PID file names the store of the original folder, which must go on. Each store works in its PID file's folder. */
+    private static boolean worksElsewhere(ProcessHandle process, Path folder, List<String> pidLines) {
+        File own = new File("/proc/%d/cwd".formatted(process.pid()));
+        if (!own.exists() && pidLines.size() > 1) {
+            // The system does not tell, but PostgreSQL does.
+            own = new File(pidLines.get(1));
+        }
+        try {
+            return own.exists() && !Files.isSameFile(own.toPath(), folder);
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     /** In a container, root may read only the command line of another user's process. */

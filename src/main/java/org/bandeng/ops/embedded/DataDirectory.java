@@ -6,10 +6,12 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +24,8 @@ final class DataDirectory implements AutoCloseable {
 
     /** Closing any channel to a lock's file releases this process's lock, so the files of these directories are not opened again. */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
     private final Path path;
     private final FileChannel lock;
@@ -133,7 +137,10 @@ final class DataDirectory implements AutoCloseable {
     static Path restrictToOwner(Path folder) throws IOException {
         if (Files.getFileStore(folder).supportsFileAttributeView("posix")) {
             try {
-                Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+                if (!Files.getPosixFilePermissions(folder).containsAll(OWNER_ONLY)) {
+                    resetModes(folder);
+                }
+                Files.setPosixFilePermissions(folder, OWNER_ONLY);
             } catch (FileSystemException e) {
                 throw new CannotStartException(
                         new BilingualText(
@@ -148,6 +155,20 @@ final class DataDirectory implements AutoCloseable {
             }
         }
         return folder;
+    }
+
+    /** Repairs a copy that is read-only or whose folders cannot be entered. Follows no link inside it. */
+    private static void resetModes(Path folder) throws IOException {
+        Files.setPosixFilePermissions(folder, OWNER_ONLY);
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, each -> !Files.isSymbolicLink(each))) {
+            for (Path entry : entries) {
+                if (Files.isDirectory(entry)) {
+                    resetModes(entry);
+                } else {
+                    Files.setPosixFilePermissions(entry, PosixFilePermissions.fromString("rw-------"));
+                }
+            }
+        }
     }
 
     @Override

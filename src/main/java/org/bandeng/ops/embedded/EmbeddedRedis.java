@@ -48,6 +48,7 @@ final class EmbeddedRedis implements AutoCloseable {
             "Mac OS X x86_64", "redis-server-6.2.6-v5-darwin-amd64",
             "Mac OS X aarch64", "redis-server-6.2.6-v5-darwin-arm64");
 
+    private static final String LOG_FILE = "redis.log";
     private static final String LOOPBACK = "127.0.0.1";
 
     /** Another process may take a free port before Redis binds it. */
@@ -55,6 +56,9 @@ final class EmbeddedRedis implements AutoCloseable {
 
     /** Loading a large append-only file can be slow. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+    /** Redis writes its PID file before it loads any data. */
+    private static final Duration PID_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int POLL_MILLIS = 20;
     private static final int BUSY_MILLIS = 250;
@@ -80,22 +84,23 @@ final class EmbeddedRedis implements AutoCloseable {
         ChildProcess.stopOrphan(pidFile, PROGRAM);
         Path program = program(folder);
         String password = Passwords.random();
+        StoreLog written = StoreLog.fromNow(folder.resolve(LOG_FILE));
         for (int i = 0; i < TRIES; i++) {
             int port = FreePort.find();
             Path settings = Passwords.write(folder.resolve("redis.conf"), settings(folder, pidFile, port, password));
-            if (tryStart(program, settings, folder.resolve("redis.log"), port, password)) {
+            if (tryStart(program, settings, pidFile, folder.resolve(LOG_FILE), port, password)) {
                 EmbeddedRedis server = new EmbeddedRedis(pidFile, port, password);
                 ChildProcess.keepRunning(
-                        pidFile, PROGRAM, () -> server.restart(program, settings, folder.resolve("redis.log")));
+                        pidFile, PROGRAM, () -> server.restart(program, settings, folder.resolve(LOG_FILE)));
                 return server;
             }
         }
         throw new CannotStartException(
-                new BilingualText("The embedded Redis does not start.", "内置 Redis 启动失败。"),
+                new BilingualText("The embedded Redis does not start.", "内置 Redis 启动失败。").then(written.quoteLast(1)),
                 new BilingualText(
                                 "Read \"%s\"; or use a Redis of your own: --spring.data.redis.url=redis://host:6379",
                                 "详情请看“%s”；也可以连接自备的 Redis：--spring.data.redis.url=redis://host:6379")
-                        .formatted(folder.resolve("redis.log")));
+                        .formatted(folder.resolve(LOG_FILE)));
     }
 
     /** Returns the installed server, or else unpacks the bundled one into the folder. */
@@ -109,7 +114,7 @@ final class EmbeddedRedis implements AutoCloseable {
             return false;
         }
         log.error("The embedded Redis has ended by itself and is started again");
-        if (!tryStart(program, settings, logFile, port, password)) {
+        if (!tryStart(program, settings, pidFile, logFile, port, password)) {
             throw new IOException("it does not answer; see " + logFile);
         }
         return true;
@@ -170,7 +175,7 @@ final class EmbeddedRedis implements AutoCloseable {
                 "daemonize yes",
                 "dir \"" + folder + "\"",
                 "pidfile \"" + pidFile + "\"",
-                "logfile \"" + folder.resolve("redis.logFile") + "\"",
+                "logfile \"" + folder.resolve(LOG_FILE) + "\"",
                 "loglevel warning",
                 "appendonly yes",
                 "appendfsync everysec",
@@ -181,9 +186,10 @@ final class EmbeddedRedis implements AutoCloseable {
                 "");
     }
 
-    /** Launches Redis and returns whether it accepts the password in time. Redis exits immediately if the port has been taken. */
-    private static boolean tryStart(Path program, Path settings, Path logFile, int port, String password)
+    /** Launches Redis and returns whether it has loaded its data in time. Redis exits immediately if the port has been taken. */
+    private static boolean tryStart(Path program, Path settings, Path pidFile, Path logFile, int port, String password)
             throws IOException {
+        ChildProcess.stop(pidFile, PROGRAM);
         ProcessBuilder launcher = new ProcessBuilder(List.of(program.toString(), settings.toString()))
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.appendTo(logFile.toFile()));
@@ -192,12 +198,13 @@ final class EmbeddedRedis implements AutoCloseable {
             if (launch(launcher).waitFor() != 0) {
                 return false;
             }
+            Instant pidDue = Instant.now().plus(PID_TIMEOUT);
             while (Instant.now().isBefore(end)) {
-                String answer = sendAuth(port, password);
-                if (answer.startsWith("+OK")) {
+                String answer = ping(port, password);
+                if (answer.startsWith("+OK\r\n+PONG")) {
                     return true;
                 }
-                if (answer.startsWith("-WRONGPASS") || answer.startsWith("-ERR")) {
+                if (answer.startsWith("-WRONGPASS") || answer.startsWith("-ERR") || hasEnded(pidFile, pidDue)) {
                     return false;
                 }
                 Thread.sleep(POLL_MILLIS);
@@ -207,6 +214,13 @@ final class EmbeddedRedis implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw CannotStartException.interrupted(e);
         }
+    }
+
+    /** Redis has detached, so it has no exit code to wait for. */
+    private static boolean hasEnded(Path pidFile, Instant pidDue) throws IOException {
+        return pidFile.toFile().length() > 0
+                ? ChildProcess.running(pidFile, PROGRAM).isEmpty()
+                : Instant.now().isAfter(pidDue);
     }
 
     /**
@@ -225,11 +239,11 @@ final class EmbeddedRedis implements AutoCloseable {
         return launcher.start();
     }
 
-    private static String sendAuth(int port, String password) {
+    private static String ping(int port, String password) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
             socket.setSoTimeout(500);
-            socket.getOutputStream().write(("AUTH " + password + "\r\n").getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream().write(("AUTH " + password + "\r\nPING\r\n").getBytes(StandardCharsets.US_ASCII));
             byte[] answer = new byte[64];
             int length = socket.getInputStream().read(answer);
             return new String(answer, 0, Math.max(length, 0), StandardCharsets.US_ASCII);

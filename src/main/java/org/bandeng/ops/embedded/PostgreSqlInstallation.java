@@ -121,6 +121,12 @@ record PostgreSqlInstallation(Path folder, int version) {
         }
         // The name includes the archive's size, so another build of the same version is unpacked again.
         Path folder = parent.resolve("postgresql-%d-%d".formatted(BUNDLED_VERSION, packed.contentLength()));
+        if (Files.exists(folder)
+                && newest(List.of(folder.resolve("bin")), Optional.of(BUNDLED_VERSION))
+                        .isEmpty()) {
+            // A copy has lost execute bits or links.
+            FileSystemUtils.deleteRecursively(folder);
+        }
         if (!Files.exists(folder)) {
             log.info("Unpacking PostgreSQL; only the first start does this");
             Path part =

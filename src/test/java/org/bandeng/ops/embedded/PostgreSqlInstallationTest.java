@@ -69,6 +69,12 @@ class PostgreSqlInstallationTest {
                 .startsWith("postgres (PostgreSQL) " + programs.version());
         assertThat(postgres.waitFor()).isZero();
         assertThat(find()).as("the next start").isEqualTo(programs);
+
+        assertThat(programs.folder().resolve("pg_ctl").toFile().setExecutable(false, false))
+                .isTrue();
+        assertThat(find().folder().resolve("pg_ctl"))
+                .as("in a copy without execute bits")
+                .isExecutable();
     }
 
     private PostgreSqlInstallation find(Path... folders) throws IOException {

@@ -11,6 +11,7 @@ import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.bandeng.data.InvalidSettingException;
 import org.bandeng.directory.importer.DirectoryMistakesException;
+import org.bandeng.ops.embedded.ConnectionPooler;
 import org.bandeng.yaml.ProblemsException;
 import org.flywaydb.core.api.FlywayException;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,7 @@ final class StartFailureAnalyzer implements FailureAnalyzer {
     static Optional<BilingualText> explain(Throwable failure) {
         return find(failure, BindException.class)
                 .map(StartFailureAnalyzer::setting)
+                .or(() -> ConnectionPooler.explain(failure).map(CannotStartException::explanation))
                 .or(() -> find(failure, CannotStartException.class).map(CannotStartException::explanation))
                 .or(() -> find(failure, InvalidSettingException.class).map(StartFailureAnalyzer::value))
                 .or(() -> find(failure, DirectoryMistakesException.class).map(StartFailureAnalyzer::directory))

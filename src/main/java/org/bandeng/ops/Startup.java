@@ -9,6 +9,7 @@ import org.bandeng.data.BilingualText;
 import org.bandeng.data.CannotStartException;
 import org.bandeng.directory.importer.DirectoryMistakesException;
 import org.bandeng.ops.embedded.ConfiguredStores;
+import org.bandeng.ops.embedded.ConnectionPooler;
 import org.bandeng.yaml.ProblemsException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ExitCodeGenerator;
@@ -117,6 +118,9 @@ public final class Startup {
             } catch (RuntimeException e) {
                 // Spring has destroyed the beans, which has also stopped the embedded stores.
                 StoreFailure failure = StoreFailure.in(e).orElseThrow(() -> e);
+                ConnectionPooler.explain(e).ifPresent(refusal -> {
+                    throw refusal;
+                });
                 if (outage.sinceFirstReading().compareTo(patience) >= 0) {
                     throw CannotStartException.temporary(
                             new BilingualText(

@@ -76,8 +76,12 @@ public final class ConfiguredStores {
                     url,
                     environment.getProperty("spring.flyway.user"),
                     environment.getProperty("spring.flyway.password"))) {
+                ConnectionPooler.warnIfPresent(connection);
                 return connection.isValid(0) ? Optional.empty() : Optional.of("it does not answer");
             } catch (SQLException e) {
+                ConnectionPooler.explain(e).ifPresent(refusal -> {
+                    throw refusal;
+                });
                 if (e.getSQLState() != null
                         && FATAL_SQL_STATES.contains(e.getSQLState().substring(0, 2))) {
                     throw new CannotStartException(

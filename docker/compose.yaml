@@ -17,15 +17,15 @@ services:
     # Binds to loopback, so remote clients must use the reverse proxy. See nginx.conf.
     ports:
       - "127.0.0.1:${BANDENG_PORT:-8080}:8080"
-    # This file accepts every setting in docs/operations.md. For example, bandeng.portal.link-life is BANDENG_PORTAL_LINKLIFE.
+    # This file accepts every setting in docs/reference/settings.md. For example, bandeng.portal.link-life is BANDENG_PORTAL_LINKLIFE.
     env_file: .env
     environment:
       SPRING_R2DBC_URL: r2dbc:postgresql://postgres:5432/bandeng
       SPRING_R2DBC_USERNAME: bandeng
-      SPRING_R2DBC_PASSWORD: ${POSTGRES_PASSWORD:?set POSTGRES_PASSWORD in docker/.env}
+      SPRING_R2DBC_PASSWORD: ${POSTGRES_PASSWORD:?set POSTGRES_PASSWORD in docker/.env，请在 docker/.env 中填写此项}
       SPRING_DATA_REDIS_HOST: redis
-      SPRING_DATA_REDIS_PASSWORD: ${REDIS_PASSWORD:?set REDIS_PASSWORD in docker/.env}
-      BANDENG_ADMIN_INITIAL_PASSWORD: ${BANDENG_ADMIN_INITIAL_PASSWORD:?set BANDENG_ADMIN_INITIAL_PASSWORD in docker/.env}
+      SPRING_DATA_REDIS_PASSWORD: ${REDIS_PASSWORD:?set REDIS_PASSWORD in docker/.env，请在 docker/.env 中填写此项}
+      BANDENG_ADMIN_INITIAL_PASSWORD: ${BANDENG_ADMIN_INITIAL_PASSWORD:?set BANDENG_ADMIN_INITIAL_PASSWORD in docker/.env，请在 docker/.env 中填写此项}
     volumes:
       - data:/var/lib/bandeng
       # Initially holds the image's scripts. Staff publish their changes here.
@@ -39,7 +39,7 @@ services:
     image: postgres:18
     restart: unless-stopped
     environment:
-      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?set POSTGRES_PASSWORD in docker/.env}
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?set POSTGRES_PASSWORD in docker/.env，请在 docker/.env 中填写此项}
     volumes:
       - postgres:/var/lib/postgresql
       - ./create-user.sh:/docker-entrypoint-initdb.d/create-user.sh:ro
@@ -52,7 +52,7 @@ services:
     image: redis:8
     restart: unless-stopped
     environment:
-      REDISCLI_AUTH: ${REDIS_PASSWORD:?set REDIS_PASSWORD in docker/.env}
+      REDISCLI_AUTH: ${REDIS_PASSWORD:?set REDIS_PASSWORD in docker/.env，请在 docker/.env 中填写此项}
     # The image drops root privileges only if the command starts with redis-server.
     command: [ "redis-server", "--appendonly", "yes", "--maxmemory-policy", "noeviction", "--requirepass", "${REDIS_PASSWORD}" ]
     volumes:
@@ -62,7 +62,7 @@ services:
       interval: 5s
       retries: 20
 
-  # Optional and untested speech recognition: docker compose --profile speech up -d. See docs/voice.md.
+  # Optional and untested speech recognition: docker compose --profile speech up -d. See docs/reference/voice.md.
   speech:
     profiles: [ speech ]
     image: bandeng-speech

@@ -78,10 +78,15 @@ class BandengCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"dialogs test --directory=nowhere.csv, nowhere.csv", "restore nowhere.zip, nowhere.zip"})
-    void aMissingFileIsNamedInOneLine(String line, String file) {
+    @CsvSource({"dialogs test --directory=nowhere.csv, nowhere.csv, 1", "restore nowhere.zip, nowhere.zip, 2"})
+    void aMissingFileIsNamedInOneLinePerLanguage(String line, String file, int languages) {
         assertThat(run(line.split(" "))).hasValue(1);
-        assertThat(said().lines()).singleElement().asString().contains("That did not work", file);
+        assertThat(said().lines())
+                .hasSize(languages)
+                .allMatch(each -> each.contains(file))
+                .first()
+                .asString()
+                .contains("That did not work");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.bandeng.data.BilingualText;
 import org.bandeng.media.MediaFiles;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
@@ -104,9 +105,10 @@ final class Backup {
             // The earlier backup may be the only copy of these files.
             Path incomplete = file.resolveSibling(file.getFileName() + ".incomplete");
             replace(incomplete, part);
-            throw new IOException("""
-                    %s lacks %s. Is a disk not mounted?
-                    %s was not written; everything else is saved in %s. If the files are lost for good, add --allow-missing.""".formatted(dataDirectory, missing.summary(), file, incomplete));
+            throw new BackupFilesException(new BilingualText(
+                            "%s lacks %s. Is a disk not mounted?%n%s was not written; everything else is saved in %s. If the files are lost for good, add --allow-missing.",
+                            "%s 缺少%s，请检查磁盘是否已挂载。%n没有写入 %s，其余内容已保存到 %s。如果这些文件确实找不回来，请加上 --allow-missing。")
+                    .formatted(dataDirectory, missing.summary(), file, incomplete));
         }
         replace(file, part);
         return missing;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.data.BilingualText;
 import org.bandeng.media.MediaFiles;
 import org.bandeng.ops.SettingArguments;
 import org.bandeng.ops.Startup;
@@ -27,6 +28,9 @@ import picocli.CommandLine.Parameters;
 
 /** Runs {@code backup FILE} and {@code restore FILE}. They load only the settings and the stores. */
 public final class BackupCommands {
+
+    static final BilingualText NO_FILE = new BilingualText("That did not work: there is no file %s.", "操作失败：找不到文件 %s。");
+    private static final BilingualText FAILED = new BilingualText("That did not work: %s", "操作失败：%s");
 
     private BackupCommands() {}
 
@@ -83,7 +87,7 @@ public final class BackupCommands {
             Path source = file.toAbsolutePath().normalize();
             List<String> arguments = settings.forCommand("restore");
             if (!Files.isRegularFile(source)) {
-                out.println("That did not work: there is no file %s.".formatted(source));
+                out.println(NO_FILE.formatted(source));
                 return ExitCode.SOFTWARE;
             }
             return withStores(arguments, out, environment -> restore(environment, source, replace));
@@ -93,7 +97,7 @@ public final class BackupCommands {
     interface Work {
 
         /** Returns what to tell the operator. */
-        String runIn(Environment environment) throws IOException, SQLException;
+        BilingualText runIn(Environment environment) throws IOException, SQLException;
     }
 
     static int withStores(List<String> settings, PrintStream out, Work work) {
@@ -102,14 +106,18 @@ public final class BackupCommands {
             return ExitCode.OK;
         } catch (FileSystemException e) {
             // Its message is often only the file's name.
-            out.println("That did not work: " + e);
-        } catch (IOException | SQLException | FlywayException | Restore.RefusedException e) {
-            out.println("That did not work: " + e.getMessage());
+            out.println(FAILED.formatted(e));
+        } catch (BackupFilesException e) {
+            out.println(FAILED.formatted(e.explanation()));
+        } catch (Restore.RefusedException e) {
+            out.println(FAILED.formatted(e.explanation()));
+        } catch (IOException | SQLException | FlywayException e) {
+            out.println(FAILED.formatted(e.getMessage()));
         }
         return ExitCode.SOFTWARE;
     }
 
-    private static String backup(Environment environment, Path file, boolean allowMissing)
+    private static BilingualText backup(Environment environment, Path file, boolean allowMissing)
             throws IOException, SQLException {
         Path folder = dialogFolder(environment);
         requireReachableFiles(environment);
@@ -120,32 +128,42 @@ public final class BackupCommands {
             missing = Backup.write(
                     connection, dataDirectory(environment), file, masterKey(environment), dialogs, allowMissing);
         }
-        String content = missing.isEmpty()
-                ? "the database, the scripts, the pictures and the master key, but not your settings"
-                : "the database, the scripts and the files that are there. It lacks your settings and "
-                        + missing.summary();
-        String scripts = dialogs.hasTexts()
-                ? "The scripts are those in %s.".formatted(folder)
-                : "%s has no scripts, so only their published texts are saved. Run the command in the server's folder, or set bandeng.dialogs.path."
+        BilingualText content = missing.isEmpty()
+                ? new BilingualText(
+                        "the database, the scripts, the pictures and the master key, but not your settings",
+                        "数据库、对话脚本、图片和主密钥，不含配置文件和环境变量")
+                : new BilingualText(
+                                "the database, the scripts and the files that are there. It lacks your settings and %s",
+                                "数据库、对话脚本和现存的文件，不含配置文件和环境变量，还缺少%s")
+                        .formatted(missing.summary());
+        BilingualText scripts = dialogs.hasTexts()
+                ? new BilingualText("The scripts are those in %s.", "对话脚本取自 %s。").formatted(folder)
+                : new BilingualText(
+                                "%s has no scripts, so only their published texts are saved. Run the command in the server's folder, or set bandeng.dialogs.path.",
+                                "%s 里没有对话脚本，因此只备份了已发布的内容。请在服务的工作目录下运行命令，或设置 bandeng.dialogs.path。")
                         .formatted(folder);
-        return """
-                %s (%d MB) holds %s.
-                %s
-                Whoever has this file can read all of it: keep it safe.""".formatted(file, Files.size(file) / 1_000_000, content, scripts);
+        return new BilingualText(
+                        "%s (%d MB) holds %s.%n%s%nWhoever has this file can read all of it: keep it safe.",
+                        "已备份到 %s（%d MB），包含%s。%n%s%n拿到这个文件就能读取全部数据，请妥善保管。")
+                .formatted(file, Files.size(file) / 1_000_000, content, scripts);
     }
 
-    private static String restore(Environment environment, Path file, boolean replace)
+    private static BilingualText restore(Environment environment, Path file, boolean replace)
             throws IOException, SQLException {
         requireReachableFiles(environment);
         Restore database = new Restore(flyway(environment), dataDirectory(environment));
         database.restore(file, replace, Restore.ageOf(file, Clock.systemUTC()));
         MissingFiles missing = database.missingFiles(!masterKey(environment).isBlank());
-        return "%s%n%sRestored from %s. New numbers skip ahead. Start Bandeng with your settings, or start it again if it runs."
+        return new BilingualText(
+                        "%s%n%sRestored from %s. New numbers skip ahead. Start Bandeng with your settings, or start it again if it runs.",
+                        "%s%n%s已从 %s 恢复，新的编号会跳过一段。请用原来的设置启动小板凳；如果它正在运行，请重启。")
                 .formatted(
                         restoreDialogs(environment, file, database),
                         missing.isEmpty()
-                                ? ""
-                                : "The backup and the data directory both lack %s.%n".formatted(missing.summary()),
+                                ? BilingualText.EMPTY
+                                : new BilingualText(
+                                                "The backup and the data directory both lack %s.%n", "备份和数据目录中都缺少%s。%n")
+                                        .formatted(missing.summary()),
                         file);
     }
 
@@ -160,24 +178,29 @@ public final class BackupCommands {
     }
 
     /** Earlier releases left the dialog folder out of a backup, but their database has every text that was published. */
-    private static String restoreDialogs(Environment environment, Path file, Restore database)
+    private static BilingualText restoreDialogs(Environment environment, Path file, Restore database)
             throws IOException, SQLException {
         Path folder = dialogFolder(environment);
         DialogBackup dialogs = DialogBackup.ofBackup(file);
-        String source = "The scripts are in %s.";
+        BilingualText source = new BilingualText("The scripts are in %s.", "对话脚本已恢复到 %s。");
         if (!dialogs.hasTexts()) {
             DialogBackup present = DialogBackup.ofFolder(folder);
             dialogs = present.withTexts(database.publishedDialogs());
             if (present.hasOwnTexts() || !dialogs.hasTexts()) {
-                return "The backup has no dialog folder, so %s stays as it is.".formatted(folder);
+                return new BilingualText(
+                                "The backup has no dialog folder, so %s stays as it is.", "备份中没有对话脚本目录，%s 保持不变。")
+                        .formatted(folder);
             }
-            source = "The backup has no dialog folder, so %s got the texts that were published last."
-                    + " If you had deleted a script, delete it again.";
+            source = new BilingualText(
+                    "The backup has no dialog folder, so %s got the texts that were published last."
+                            + " If you had deleted a script, delete it again.",
+                    "备份中没有对话脚本目录，已把最后发布的内容写入 %s。以前删除过的脚本请再删一次。");
         }
-        return source.formatted(folder)
-                + dialogs.restoreInto(folder, dataDirectory(environment).resolve("backups"))
-                        .map(" The files that they replace are in %s."::formatted)
-                        .orElse("");
+        BilingualText restored = source.formatted(folder);
+        return dialogs.restoreInto(folder, dataDirectory(environment).resolve("backups"))
+                .map(new BilingualText("The files that they replace are in %s.", "被替换的文件保存在 %s。")::formatted)
+                .map(restored::then)
+                .orElse(restored);
     }
 
     static Path dialogFolder(Environment environment) {

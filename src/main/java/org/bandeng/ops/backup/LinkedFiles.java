@@ -12,6 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.bandeng.data.BilingualText;
 
 /** Finds files through symbolic links. A link that leads nowhere is an error, because its disk may only be unmounted. */
 final class LinkedFiles {
@@ -45,7 +46,10 @@ final class LinkedFiles {
                     return FileVisitResult.CONTINUE;
                 }
                 throw problem instanceof FileSystemLoopException
-                        ? new IOException("%s leads back to a folder above it. Remove that link.".formatted(file))
+                        ? new BackupFilesException(new BilingualText(
+                                        "%s leads back to a folder above it. Remove that link.",
+                                        "%s 指向自己的上级目录，请删除这个链接。")
+                                .formatted(file))
                         : problem;
             }
         });
@@ -62,9 +66,10 @@ final class LinkedFiles {
     static void requireReachable(Path path) throws IOException {
         for (Path each = path; each != null && !Files.exists(each); each = each.getParent()) {
             if (Files.isSymbolicLink(each)) {
-                throw new IOException(
-                        "%s is a link to %s, which cannot be reached. Is its disk mounted? Nothing was changed."
-                                .formatted(each, Files.readSymbolicLink(each)));
+                throw new BackupFilesException(new BilingualText(
+                                "%s is a link to %s, which cannot be reached. Is its disk mounted? Nothing was changed.",
+                                "%s 链接到 %s，但无法访问。请检查磁盘是否已挂载，数据没有改动。")
+                        .formatted(each, Files.readSymbolicLink(each)));
             }
         }
     }

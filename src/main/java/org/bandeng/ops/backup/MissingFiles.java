@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bandeng.crypto.MasterKeyCheck;
+import org.bandeng.data.BilingualText;
 import org.bandeng.media.MediaFiles;
 
 /**
@@ -31,8 +32,8 @@ record MissingFiles(List<String> names) {
     }
 
     /** Returns their number and the first names, for the operator. */
-    String summary() {
-        return "%d %s that the database needs (%s%s)"
+    BilingualText summary() {
+        return new BilingualText("%d %s that the database needs (%s%s)", "数据库需要的 %1$d 个文件（%3$s%4$s）")
                 .formatted(
                         names.size(),
                         names.size() == 1 ? "file" : "files",

@@ -27,6 +27,7 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
+import org.bandeng.data.BilingualText;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationVersion;
 
@@ -54,8 +55,15 @@ final class Restore {
 
     /** Thrown when a restore is refused before anything has changed. */
     static final class RefusedException extends RuntimeException {
-        RefusedException(String message) {
-            super(message);
+        private final transient BilingualText explanation;
+
+        RefusedException(BilingualText explanation) {
+            super(explanation.english());
+            this.explanation = explanation;
+        }
+
+        BilingualText explanation() {
+            return explanation;
         }
     }
 
@@ -147,7 +155,9 @@ final class Restore {
                 whole = false;
             }
             if (!whole) {
-                throw new RefusedException("\"%s\" is damaged at %s. Nothing was changed; use another copy."
+                throw new RefusedException(new BilingualText(
+                                "\"%s\" is damaged at %s. Nothing was changed; use another copy.",
+                                "备份“%s”中的 %s 已损坏。数据没有改动，请换一份备份。")
                         .formatted(zip.getName(), entry.getName()));
             }
         }
@@ -156,7 +166,8 @@ final class Restore {
     private static String text(ZipFile zip, String name) throws IOException {
         ZipEntry entry = zip.getEntry(name);
         if (entry == null) {
-            throw new RefusedException("\"%s\" is no backup of Bandeng.".formatted(zip.getName()));
+            throw new RefusedException(
+                    new BilingualText("\"%s\" is no backup of Bandeng.", "“%s”不是小板凳的备份文件。").formatted(zip.getName()));
         }
         return new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
     }
@@ -165,17 +176,19 @@ final class Restore {
         MigrationVersion known =
                 flyway.info().all()[flyway.info().all().length - 1].getVersion();
         if (known.compareTo(version) < 0) {
-            throw new RefusedException(
-                    "The backup was made by a newer Bandeng (schema %s, this one knows %s). Install that one first."
-                            .formatted(version, known));
+            throw new RefusedException(new BilingualText(
+                            "The backup was made by a newer Bandeng (schema %s, this one knows %s). Install that one first.",
+                            "这份备份来自更高版本的小板凳（数据表版本 %s，当前程序只支持到 %s）。请先安装那个版本。")
+                    .formatted(version, known));
         }
         try (Connection connection = connect()) {
             boolean empty = !Backup.tables(connection).contains("ticket")
                     || Backup.queryStrings(connection, "select 'any' from ticket limit 1")
                             .isEmpty();
             if (!empty && !replace) {
-                throw new RefusedException(
-                        "There are tickets in this database. If they may be thrown away, add --replace.");
+                throw new RefusedException(new BilingualText(
+                        "There are tickets in this database. If they may be thrown away, add --replace.",
+                        "数据库里已有工单。如果确定要丢弃它们，请加上 --replace。"));
             }
             boolean same = !Backup.tables(connection).isEmpty()
                     && Backup.version(connection).equals(version.getVersion());
@@ -204,9 +217,10 @@ final class Restore {
                 connection,
                 "select application_name from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid() and client_addr is not null");
         if (!others.isEmpty()) {
-            throw new RefusedException(
-                    "The backup is of an earlier version, and %d connections use this database. Stop every Bandeng that uses it first."
-                            .formatted(others.size()));
+            throw new RefusedException(new BilingualText(
+                            "The backup is of an earlier version, and %d connections use this database. Stop every Bandeng that uses it first.",
+                            "这份备份来自较早的版本，而数据库还有 %d 个连接。请先停止所有使用它的小板凳。")
+                    .formatted(others.size()));
         }
     }
 
@@ -268,7 +282,9 @@ final class Restore {
     private static void requireWritable(Path file) throws IOException {
         Path folder = LinkedFiles.destination(file).resolveSibling("");
         if (!Files.isWritable(folder)) {
-            throw new RefusedException("%s must be restored, but this user may not write in %s. Nothing was changed."
+            throw new RefusedException(new BilingualText(
+                            "%s must be restored, but this user may not write in %s. Nothing was changed.",
+                            "需要恢复 %s，但当前用户无权写入 %s。数据没有改动。")
                     .formatted(file, folder));
         }
     }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.bandeng.data.BilingualText;
 import org.flywaydb.core.Flyway;
 
 /** Puts the database and the dialog folder back as they were before an update, so that the previous release can start. */
@@ -26,13 +27,16 @@ final class Rollback {
         DialogBackup earlierDialogs = DialogBackup.ofBackup(backup);
         DialogBackup presentDialogs = DialogBackup.ofFolder(dialogs);
         if (!earlierDialogs.hasTexts()) {
-            throw new Restore.RefusedException(
-                    "\"%s\" has no scripts, so no update wrote it. Nothing was changed.".formatted(backup));
+            throw new Restore.RefusedException(new BilingualText(
+                            "\"%s\" has no scripts, so no update wrote it. Nothing was changed.",
+                            "“%s”里没有对话脚本，不是升级时自动保存的备份。数据没有改动。")
+                    .formatted(backup));
         }
         if (!presentDialogs.hasTexts()) {
-            throw new Restore.RefusedException(
-                    "%s has no scripts. Run the command in the server's folder, or set bandeng.dialogs.path. Nothing was changed."
-                            .formatted(dialogs));
+            throw new Restore.RefusedException(new BilingualText(
+                            "%s has no scripts. Run the command in the server's folder, or set bandeng.dialogs.path. Nothing was changed.",
+                            "%s 里没有对话脚本。请在服务的工作目录下运行命令，或设置 bandeng.dialogs.path。数据没有改动。")
+                    .formatted(dialogs));
         }
         Path present = Backup.unusedName(backup.resolveSibling("before-rollback.zip"));
         try (Connection connection = flyway.getConfiguration().getDataSource().getConnection()) {
@@ -54,7 +58,8 @@ final class Rollback {
         String others = "select pid from pg_stat_activity where datname = current_database()"
                 + " and pid <> pg_backend_pid() and client_addr is not null";
         if (!Backup.queryStrings(connection, others).isEmpty()) {
-            throw new Restore.RefusedException("The database is in use. Stop every Bandeng that uses it first.");
+            throw new Restore.RefusedException(new BilingualText(
+                    "The database is in use. Stop every Bandeng that uses it first.", "数据库正在使用中。请先停止所有使用它的小板凳。"));
         }
     }
 

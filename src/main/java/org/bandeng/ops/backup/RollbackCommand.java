@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.data.BilingualText;
 import org.bandeng.ops.SettingArguments;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -31,7 +32,7 @@ public final class RollbackCommand implements Callable<Integer> {
     public Integer call() {
         Path backup = file.toAbsolutePath().normalize();
         if (!Files.isRegularFile(backup)) {
-            out.println("That did not work: there is no file %s.".formatted(backup));
+            out.println(BackupCommands.NO_FILE.formatted(backup));
             return ExitCode.SOFTWARE;
         }
         return BackupCommands.withStores(settings.forCommand("rollback"), out, environment -> {
@@ -40,7 +41,9 @@ public final class RollbackCommand implements Callable<Integer> {
                     BackupCommands.dataDirectory(environment),
                     BackupCommands.dialogFolder(environment),
                     backup);
-            return "The data and the scripts in %s are as before the update. Start the previous release. What was written since is in %s."
+            return new BilingualText(
+                            "The data and the scripts in %s are as before the update. Start the previous release. What was written since is in %s.",
+                            "数据和 %s 中的对话脚本已回退到升级前，请启动原来的版本。升级后写入的内容保存在 %s。")
                     .formatted(BackupCommands.dialogFolder(environment), saved);
         });
     }

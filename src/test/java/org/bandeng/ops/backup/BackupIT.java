@@ -130,7 +130,7 @@ class BackupIT {
         }
 
         assertThat(run("restore", bought)).isEqualTo(1);
-        assertThat(said()).contains("There are tickets in this database", "--replace");
+        assertThat(said()).contains("There are tickets in this database", "操作失败：数据库里已有工单", "--replace");
         assertThat(run("restore", bought, "--replace")).as(said()).isZero();
 
         // Releases that left the dialog folder out wrote the same file without these entries.

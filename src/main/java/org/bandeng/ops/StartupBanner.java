@@ -46,7 +46,7 @@ class StartupBanner {
         if (sandbox) {
             lines.add(line("Resident's phone", "模拟手机", address + "/simulator"));
         }
-        lines.add(line("Staff inbox", "工作台", address + "/inbox"));
+        lines.add(line("Staff inbox", "收件箱", address + "/inbox"));
         lines.add(line("Staff login", "登录账号", login(firstAccount.password(), sandbox)));
         lines.add(line(
                 "WeChat",

@@ -159,6 +159,7 @@ final class DataDirectory implements AutoCloseable {
 
     /** Repairs a copy that is read-only or whose folders cannot be entered. Follows no link inside it. */
     private static void resetModes(Path folder) throws IOException {
+        Set<PosixFilePermission> before = Files.getPosixFilePermissions(folder);
         Files.setPosixFilePermissions(folder, OWNER_ONLY);
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, each -> !Files.isSymbolicLink(each))) {
             for (Path entry : entries) {
@@ -168,6 +169,10 @@ final class DataDirectory implements AutoCloseable {
                     Files.setPosixFilePermissions(entry, PosixFilePermissions.fromString("rw-------"));
                 }
             }
+        } catch (IOException e) {
+            // The next start must see that the repair is unfinished.
+            Files.setPosixFilePermissions(folder, before);
+            throw e;
         }
     }
 

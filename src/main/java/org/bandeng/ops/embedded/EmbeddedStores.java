@@ -78,7 +78,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
                     environment,
                     "spring.r2dbc.password",
                     "spring.r2dbc.url",
-                    !Files.exists(path.resolve("postgresql")));
+                    Files.notExists(path.resolve("postgresql")));
         }
         if (ownRedis) {
             checkLogin(environment, "spring.data.redis.password", "spring.data.redis.url", false);
@@ -101,7 +101,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
         DataDirectory.checkOwner(path);
         String command = environment.getProperty("bandeng.command", "");
         boolean needsData = !command.isEmpty() && !command.equals("restore");
-        if (needsData && !Files.exists(path.resolve("postgresql"))) {
+        if (needsData && Files.notExists(path.resolve("postgresql"))) {
             throw new CannotStartException(
                     new BilingualText("There are no data in \"%s\".", "“%s”中没有数据。").formatted(path),
                     new BilingualText(

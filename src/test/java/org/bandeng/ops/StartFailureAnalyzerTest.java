@@ -1,11 +1,13 @@
 package org.bandeng.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.r2dbc.spi.R2dbcBadGrammarException;
 import java.nio.file.AccessDeniedException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.data.BilingualText;
@@ -20,7 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.server.PortInUseException;
+import org.springframework.mock.env.MockEnvironment;
 
 /** Tests what the operator is told about a failed start. */
 class StartFailureAnalyzerTest {
@@ -67,6 +71,16 @@ class StartFailureAnalyzerTest {
                     .hasSize(named ? 1 : 0)
                     .allSatisfy(text -> assertThat(text.toString()).contains("PgBouncer", reason, "直连"));
         }
+    }
+
+    @Test
+    void anUnreadableValueIsQuotedWithAnExample() {
+        Binder settings = Binder.get(new MockEnvironment().withProperty("wait", "两分钟"));
+
+        assertThat(StartFailureAnalyzer.explain(catchThrowable(() -> settings.bind("wait", Duration.class))))
+                .contains(new BilingualText(
+                        "wait is \"两分钟\", which cannot be read. Write it like this: 30s or 2m.",
+                        "设置 wait 的值“两分钟”无法识别。请照这样写：30s 或 2m。"));
     }
 
     @Test

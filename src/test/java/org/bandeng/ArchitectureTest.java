@@ -70,7 +70,7 @@ class ArchitectureTest {
         uses.forEach((module, targets) -> targets.stream()
                 .filter(target -> targets.stream().noneMatch(other -> reaches(other, target, uses)))
                 .forEach(target -> diagram.append("  " + module + " --> " + target + "\n")));
-        Path page = Path.of("docs/architecture.md");
+        Path page = Path.of("docs/reference/modules.md");
         if (Boolean.getBoolean("update.docs")) {
             Files.writeString(page, Files.readString(page).replaceFirst("```mermaid[^`]*", diagram.toString()));
         }

@@ -91,7 +91,7 @@ class BandengCommandTest {
 
     @Test
     void theManualListsEveryCommandAndOption() throws IOException {
-        assertThat(Files.readString(Path.of("docs/commands.md")))
+        assertThat(Files.readString(Path.of("docs/reference/commands.md")))
                 .contains(namesIn(BandengCommand.commands()).toList());
     }
 

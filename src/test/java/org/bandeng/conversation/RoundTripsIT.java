@@ -120,6 +120,7 @@ class RoundTripsIT {
             picture             | 3号楼2单元楼道灯坏了 PICTURE                    | 照片
             thanks              | 3号楼2单元楼道灯坏了 谢谢                       | 不客气
             rating              | 3号楼2单元楼道灯坏了 RESOLVED 5                 | 谢谢
+            unknown question    | 小区的游泳池夏天对外开放吗                      | 编号
             asking for a person | 人工                                            | 工作人员
             """)
     void aTurnKeepsToItsBudget(String turn, String conversation, String reply) throws Exception {

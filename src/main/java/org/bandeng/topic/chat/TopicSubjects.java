@@ -7,6 +7,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatFeature;
+import org.bandeng.data.UnitOfWork;
 import org.bandeng.interpreter.TopicAnswer;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
@@ -76,9 +77,9 @@ class TopicSubjects implements ChatFeature {
     private Mono<Notice> earlier(String question, MessageContext context) {
         return context.understood().answerTo(question).isPresent()
                 ? Mono.empty()
-                : topics.concerning(context.resident())
-                        .filter(Topic::isPublic)
-                        .collectList()
+                : UnitOfWork.withoutFlush(topics.concerning(context.resident())
+                                .filter(Topic::isPublic)
+                                .collectList())
                         .flatMapIterable(all -> all)
                         .concatMap(topic -> states.of(topic)
                                 .filter(state -> context.isAnsweredBy(question, state)

@@ -33,6 +33,7 @@ final class DutyDays {
         return duty.week().values().stream()
                 .flatMap(List::stream)
                 .filter(hours -> hours.has(now.toLocalTime()))
+                .distinct()
                 .anyMatch(hours -> isWorked(hours, duty, office, now.toLocalDate()));
     }
 

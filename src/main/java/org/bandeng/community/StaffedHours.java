@@ -4,20 +4,34 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import lombok.RequiredArgsConstructor;
 import org.bandeng.community.BusinessCalendar.Hours;
 
-/** The times at which the office is open, or one of certain people is on duty. */
-public record StaffedHours(BusinessCalendar office, RoleAssignments roles, Set<StaffId> people)
-        implements OpeningHours {
+/** The times at which the office is open, or one of certain people is on duty. An instance serves one ticket. */
+@RequiredArgsConstructor
+public final class StaffedHours implements OpeningHours {
 
     /** Calendars write the end of the day as 23:59, with or without seconds. */
     private static final LocalTime LAST_MINUTE = LocalTime.of(23, 59);
 
+    private final BusinessCalendar office;
+    private final RoleAssignments roles;
+    private final Set<StaffId> people;
+
+    /** A ticket's deadlines and reminder ask for the same days many times. */
+    private final Map<LocalDate, List<Hours>> days = new ConcurrentHashMap<>();
+
     @Override
     public List<Hours> hoursOn(LocalDate day) {
+        return days.computeIfAbsent(day, this::staffedOn);
+    }
+
+    private List<Hours> staffedOn(LocalDate day) {
         List<LocalTime> changes = Stream.concat(changes(), Stream.of(LocalTime.MIN, LocalTime.MAX))
                 .distinct()
                 .sorted()

@@ -10,8 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** Classifies a message in stages, cheapest first: exact match, character model, embeddings. */
 final class Categorizer {
 
-    /** The probability from which the character model decides alone. */
-    private static final double CHARACTER_MODEL_THRESHOLD = 0.95;
+    /** The probability from which the character model decides alone. Above it, the embeddings overturn under one guess in a hundred. */
+    private static final double CHARACTER_MODEL_THRESHOLD = 0.85;
+
+    /** If no problem is even this probable by its characters, the embeddings lift none far enough to count. */
+    private static final double FAINT = 0.03;
 
     /** The weight of the character model against the embeddings; chosen among 0.4, 0.5, 0.6 and 0.7. */
     private static final double CHARACTER_MODEL_WEIGHT = 0.5;
@@ -64,8 +67,7 @@ final class Categorizer {
             return new Guesses(ordered(byCharacters), Analysis.Stage.VERBATIM)
                     .withCertain(verbatimCategories.get(example));
         }
-        if (meanings == null
-                || byCharacters.values().stream().anyMatch(probability -> probability >= CHARACTER_MODEL_THRESHOLD)) {
+        if (meanings == null || isSettled(byCharacters)) {
             return new Guesses(ordered(byCharacters), Analysis.Stage.CHARACTERS);
         }
         Map<String, Double> byMeaning = meanings.probabilities(words, analyses);
@@ -75,6 +77,16 @@ final class Categorizer {
                 byCharacters.values().stream().mapToDouble(Double::doubleValue).sum();
         byCharacters.replaceAll((category, probability) -> probability / sum);
         return new Guesses(ordered(byCharacters), Analysis.Stage.MEANING);
+    }
+
+    /** Overlooking a problem is the worse mistake, so "none of them" is settled only if every problem is improbable. */
+    static boolean isSettled(Map<String, Double> probabilities) {
+        double best = probabilities.entrySet().stream()
+                .filter(each -> !each.getKey().equals(PassageClassifier.NONE))
+                .mapToDouble(Map.Entry::getValue)
+                .max()
+                .orElse(0);
+        return best >= CHARACTER_MODEL_THRESHOLD || (probabilities.containsKey(PassageClassifier.NONE) && best < FAINT);
     }
 
     /** FNV-1a with 64 bits. */

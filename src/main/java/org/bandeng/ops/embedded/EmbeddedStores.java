@@ -101,7 +101,7 @@ final class EmbeddedStores implements ApplicationContextInitializer<Configurable
         DataDirectory.checkOwner(path);
         String command = environment.getProperty("bandeng.command", "");
         boolean needsData = !command.isEmpty() && !command.equals("restore");
-        if (needsData && Files.notExists(path.resolve("postgresql"))) {
+        if (needsData && Files.notExists(path.resolve(ownPostgreSql ? "postgresql" : "redis"))) {
             throw new CannotStartException(
                     new BilingualText("There are no data in \"%s\".", "“%s”中没有数据。").formatted(path),
                     new BilingualText(

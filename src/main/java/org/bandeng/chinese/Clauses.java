@@ -36,13 +36,13 @@ public final class Clauses {
     private static final Pattern GAP = Pattern.compile("(?![一-龥])(?:" + MARK + "|" + BLANK + ")++|" + AFTER_QUESTION);
     private static final Pattern WRITTEN_GAP = Pattern.compile("(?:" + MARK + ")++|" + AFTER_QUESTION);
 
-    private static final Pattern SENTENCE_END = Pattern.compile("(?<=[。！!？?；;\\n])(?![。！!？?；;\\n])");
+    private static final TextPattern SENTENCE_END = TextPattern.compile("(?<=[。！!？?；;\\n])(?![。！!？?；;\\n])");
 
     private Clauses() {}
 
     /** Returns the sentences with their punctuation; the text itself if it has only one. */
     public static List<String> sentences(String text) {
-        return split(text, SENTENCE_END);
+        return SENTENCE_END.occursIn(text) ? split(text, SENTENCE_END.pattern()) : List.of(text);
     }
 
     /** Returns the offsets of the cuts in ascending order, with 0 and the text's length. */

@@ -14,6 +14,9 @@ final class DictatedNumbers {
             Pattern.compile("(?<!%1$s)[1一幺]%1$s{2}%2$s%1$s{4}%2$s%1$s{4}(?!%1$s)".formatted(DIGIT, PAUSE)),
             Pattern.compile("(?<!%1$s)%1$s{3,8}+(?:%2$s%1$s{3,8}+){1,9}+(?!%1$s)".formatted(DIGIT, PAUSE)));
 
+    /** Both forms have this. Most messages do not, and it is far cheaper to look for. */
+    private static final TextPattern GROUP = TextPattern.compile(PAUSE + DIGIT + "{3}");
+
     private static final Pattern WHOLE_NUMBER = Pattern.compile("1[3-9][0-9]{9}|0[1-9][0-9]{1,2}[2-9][0-9]{6,7}");
 
     /** 1301、1302、501 are three flats. */
@@ -25,6 +28,9 @@ final class DictatedNumbers {
     private DictatedNumbers() {}
 
     static String join(String text) {
+        if (!GROUP.occursIn(text)) {
+            return text;
+        }
         String joined = text;
         for (Pattern form : FORMS) {
             joined = form.matcher(joined).replaceAll(found -> joinGroups(found.group()));

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.bandeng.chinese.Markup;
 import org.bandeng.chinese.MessageText;
 import org.bandeng.community.Place;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
@@ -97,6 +98,11 @@ public final class Message {
     /** Returns whether it is mostly in another script than Chinese, which no model here can read. */
     public boolean isForeign() {
         return PlainText.isForeign(text);
+    }
+
+    /** Returns whether words of this turn say that something leaks, is blocked, is broken or the like. */
+    public boolean statesFault(String words) {
+        return analyses().once(AnswerPatterns.class, words, () -> AnswerPatterns.describesProblem(words));
     }
 
     public boolean mayTellOfHarm() {

@@ -49,7 +49,8 @@ public record MessageReader(
 
     /** Returns a reader whose messages share their analyses. It is meant for one turn. */
     public MessageReader forOneTurn() {
-        return new MessageReader(understanding.forOneTurn(), directory, home, now);
+        Understanding ofTurn = understanding.forOneTurn();
+        return ofTurn.equals(understanding) ? this : new MessageReader(ofTurn, directory, home, now);
     }
 
     /** Hides the directory's names, which carry no meaning. Only a reader {@link #forOneTurn} can read their places afterwards. */
@@ -63,12 +64,17 @@ public record MessageReader(
 
     /** Returns a text with its place and time. */
     public Input.Words words(String text, String tap, @Nullable Place context) {
+        Object input = context == null ? text : List.of(text, context.id());
+        return new Input.Words(text, tap, understanding.analyses().once(this, input, () -> analyse(text, context)));
+    }
+
+    private MessageAnalysis analyse(String text, @Nullable Place context) {
         TimeMatch time = understanding
                 .analyses()
                 .time(text, now)
                 .map(found -> new TimeMatch(found.value(), found.text(), found.past()))
                 .orElse(null);
-        return new Input.Words(text, tap, new MessageAnalysis(place(text, context), time, "", ""));
+        return new MessageAnalysis(place(text, context), time, "", "");
     }
 
     /** Until the office has imported its places, an address is accepted as written. */

@@ -92,7 +92,7 @@ public record Clause(
                                 text,
                                 message.analyses().withoutAddress(text),
                                 Cues.in(text, situation.texts()),
-                                AnswerPatterns.describesProblem(text)));
+                                message.statesFault(text)));
     }
 
     /** Reads other words of the same turn, such as a part of the message or a ticket's report. */

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.chinese.SharedCharacters;
-import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.Script;
@@ -166,8 +165,10 @@ final class Features {
         part.personal().forEach(kind -> facts.add(kind.name()));
         TimeMatch time = part.words().analysis().time();
         facts.add("time " + (time == null ? "none" : time.past()));
-        RatingParser.parse(part.text()).ifPresent(score -> facts.addAll(List.of("score", "score" + score)));
-        facts.add("fault " + AnswerPatterns.describesProblem(part.text()));
+        message.analyses()
+                .once(RatingParser.class, part.text(), () -> RatingParser.parse(part.text()))
+                .ifPresent(score -> facts.addAll(List.of("score", "score" + score)));
+        facts.add("fault " + message.statesFault(part.text()));
     }
 
     /** Returns what kind of script the part most probably belongs to, and how probably. */

@@ -59,7 +59,7 @@ record Offers(Situation situation) {
                 || (leftToStaff && (smallTalk || !BESIDE_STAFF.contains(verb)))) {
             return List.of();
         }
-        boolean asked = situation.dialogQuestion().isPresent();
+
         Situation.Emergency emergency = situation.emergency();
         if (kind.equals("visit-yes") || kind.equals("visit-no")) {
             return tickets(ticket -> ticket.isAssigned() == (verb == Verb.WORK)
@@ -70,7 +70,8 @@ record Offers(Situation situation) {
         return switch (verb) {
             case START -> start(kind);
             case ANSWER -> questions(kind);
-            case CORRECT, SKIP, CANCEL, REPEAT_QUESTION -> when(asked);
+            case CORRECT, SKIP, CANCEL, REPEAT_QUESTION ->
+                when(situation.dialogQuestion().isPresent());
             case ADD_DETAIL -> when(situation.isTakingReport());
             case UPDATE_EMERGENCY -> when(emergency != null);
             case NO_DANGER, ALL_CLEAR ->

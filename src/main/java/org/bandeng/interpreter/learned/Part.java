@@ -11,7 +11,6 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.MessageAnalysis;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.interpreter.Message;
-import org.bandeng.nlu.PlainText;
 import org.bandeng.nlu.TextVector;
 import org.bandeng.nlu.Understanding;
 import org.bandeng.nlu.privacy.PersonalData;
@@ -40,7 +39,7 @@ record Part(
             // The asterisks keep the offsets, and are no letters.
             impersonal.replace(found.from(), found.to(), "*".repeat(found.to() - found.from()));
         }
-        return of(message.words(text), PlainText.withoutAddress(impersonal.toString()), personal, message);
+        return of(message.words(text), message.analyses().withoutAddress(impersonal.toString()), personal, message);
     }
 
     /** Joins clauses that were read already, because reading a place takes longer than everything else. */

@@ -47,10 +47,21 @@ class DuplicateFinder implements TicketListener {
     private static final long LOCK = 0x6261_6e64_656e_6701L;
 
     private static final String CANDIDATES = """
-            select t.issue_id, t.words, t.summary from ticket t
-            where t.issue_id is not null and t.id <> :id and t.category = :category and t.status <> 'withdrawn'
+            select t.id, t.issue_id, t.words, t.summary from ticket t
+            where (t.issue_id is not null or t.id = any(:decided::bigint[]))
+              and t.id <> :id and t.category = :category and t.status <> 'withdrawn'
               and not t.words_forgotten and t.opened_at between :since and :until and %s
             order by t.opened_at desc limit :limit""";
+
+    /** Leaves out a ticket that was corrected or erased meanwhile. One that is being changed waits for the next run, so nothing deadlocks. */
+    private static final String ASSIGN = """
+            with unchanged as (
+                select t.id, given.issue
+                from unnest($1::bigint[], $2::bigint[], $3::text[], $4::bigint[]) given (id, issue, category, place)
+                join ticket t on t.id = given.id and t.category = given.category and coalesce(t.place_id, 0) = given.place
+                where t.issue_id is null and not t.words_forgotten
+                for no key update of t skip locked)
+            update ticket t set issue_id = unchanged.issue from unchanged where t.id = unchanged.id returning t.id""";
 
     private static final Write<TicketId> UNCLUSTER = Write.change(
             TicketId.class, "update ticket set issue_id = null from given where id = value and issue_id is not null");
@@ -62,10 +73,16 @@ class DuplicateFinder implements TicketListener {
     private final TurnAdmission turns;
     private final TransactionalOperator transaction;
 
+    /** @param spareIssue an unused id, in case the ticket is a problem of its own */
     private record UnclusteredTicket(
-            long id, String category, @Nullable PlaceId place, Instant openedAt, ComparedWords words) {}
+            long id,
+            long spareIssue,
+            String category,
+            @Nullable PlaceId place,
+            Instant openedAt,
+            ComparedWords words) {}
 
-    private record Candidate(long issue, ComparedWords words) {}
+    private record Candidate(long id, @Nullable Long issue, ComparedWords words) {}
 
     /** Clears the issue of a corrected ticket so that it is clustered again. */
     @Override
@@ -85,56 +102,68 @@ class DuplicateFinder implements TicketListener {
     /** Clusters one batch and returns the number of tickets processed. The latest come first, because they matter most. */
     Mono<Long> clusterBatch() {
         return places.directory().flatMap(directory -> findUnclustered()
-                .concatMap(ticket -> clusterInTransaction(ticket, directory))
-                .count());
+                .collectList()
+                .flatMap(batch -> batch.isEmpty() ? Mono.just(0L) : clusterInTransaction(batch, directory)));
     }
 
     private Flux<UnclusteredTicket> findUnclustered() {
         return sql.query(
                 UnclusteredTicket.class,
-                "select t.id, t.category, t.place_id, t.opened_at, t.words, t.summary from ticket t where t.issue_id is null and not t.words_forgotten order by t.id desc limit $1",
+                "select t.id, nextval('issue_serial') as spare_issue, t.category, t.place_id, t.opened_at, t.words, t.summary from ticket t where t.issue_id is null and not t.words_forgotten order by t.id desc limit $1",
                 BATCH_SIZE);
     }
 
-    /** Clusters one ticket in its own transaction, so a failure does not block the others. */
-    private Mono<Long> clusterInTransaction(UnclusteredTicket ticket, PlaceDirectory directory) {
+    /** If the batch fails, its tickets are tried one by one, so that one of them does not block the others. */
+    private Mono<Long> clusterInTransaction(List<UnclusteredTicket> batch, PlaceDirectory directory) {
         return transaction
-                .transactional(tryLock().filter(mine -> mine).flatMap(mine -> cluster(ticket, directory)))
-                .onErrorResume(problem -> {
-                    log.warn("Ticket {} is taken for a problem of its own", ticket.id(), problem);
-                    return nextIssueId()
-                            .flatMap(issue -> assignIssue(ticket, issue))
-                            .thenReturn(ticket.id());
-                });
+                .transactional(tryLock().filter(mine -> mine).flatMap(mine -> cluster(batch, directory)))
+                .defaultIfEmpty(0L)
+                .onErrorResume(problem -> batch.size() == 1
+                        ? leaveAlone(batch.get(0), problem)
+                        : Flux.fromIterable(batch)
+                                .concatMap(ticket -> clusterInTransaction(List.of(ticket), directory))
+                                .reduce(0L, Long::sum));
+    }
+
+    private Mono<Long> leaveAlone(UnclusteredTicket ticket, Throwable problem) {
+        log.warn("Ticket {} is taken for a problem of its own", ticket.id(), problem);
+        PendingIssues pending = new PendingIssues();
+        pending.add(ticket.id(), List.of(ticket.spareIssue()));
+        return store(List.of(ticket), pending);
     }
 
     private Mono<Boolean> tryLock() {
         return sql.queryFirst(Boolean.class, "select pg_try_advisory_xact_lock($1)", LOCK);
     }
 
-    private Mono<Long> cluster(UnclusteredTicket ticket, PlaceDirectory directory) {
-        return candidates(ticket, directory)
-                .collectList()
-                // Comparing takes milliseconds and must not block the event loop.
-                .publishOn(Schedulers.boundedElastic())
-                .map(candidates -> issues(ticket, candidates))
-                .flatMap(issues -> write(ticket, issues));
+    /** Decides in memory and writes once. That saves round trips, and no ticket is locked during the comparisons. */
+    private Mono<Long> cluster(List<UnclusteredTicket> batch, PlaceDirectory directory) {
+        PendingIssues pending = new PendingIssues();
+        return Flux.fromIterable(batch)
+                .concatMap(ticket -> candidates(ticket, directory, pending)
+                        .collectList()
+                        // Comparing takes milliseconds and must not block the event loop.
+                        .publishOn(Schedulers.boundedElastic())
+                        .doOnNext(candidates -> pending.add(ticket.id(), issues(ticket, candidates, pending))))
+                .then(Mono.defer(() -> store(batch, pending)));
     }
 
-    private List<Long> issues(UnclusteredTicket ticket, List<Candidate> candidates) {
+    private List<Long> issues(UnclusteredTicket ticket, List<Candidate> candidates, PendingIssues pending) {
         TextVector vector = vectors.of(ticket.words()).vector();
         List<IncrementalClustering.Member> members = candidates.stream()
                 .map(each -> new IncrementalClustering.Member(
-                        each.issue(), vectors.of(each.words()).vector()))
+                        pending.currentIssue(each.id(), each.issue()),
+                        vectors.of(each.words()).vector()))
                 .toList();
-        return IncrementalClustering.assign(vector, members).groups();
+        List<Long> issues = IncrementalClustering.assign(vector, members).groups();
+        return issues.isEmpty() ? List.of(ticket.spareIssue()) : issues;
     }
 
     /**
      * Returns tickets of the same category that are close in place and time. Tickets without a place are compared only with
      * each other.
      */
-    private Flux<Candidate> candidates(UnclusteredTicket ticket, PlaceDirectory directory) {
+    private Flux<Candidate> candidates(UnclusteredTicket ticket, PlaceDirectory directory, PendingIssues pending) {
         Place place =
                 ticket.place() == null ? null : directory.place(ticket.place()).orElse(null);
         boolean spreads = comparison.affectsCompound(
@@ -142,6 +171,7 @@ class DuplicateFinder implements TicketListener {
         SqlParameters parameters = SqlParameters.of(ticket)
                 .with("since", ticket.openedAt().minus(COMPARISON_WINDOW))
                 .with("until", ticket.openedAt().plus(COMPARISON_WINDOW))
+                .with("decided", pending.tickets())
                 .with("limit", MAX_CANDIDATES);
         return place == null
                 ? sql.query(Candidate.class, CANDIDATES.formatted("t.place_id is null"), parameters)
@@ -151,35 +181,30 @@ class DuplicateFinder implements TicketListener {
                         parameters.with("places", NearbyPlaces.of(place, directory, spreads)));
     }
 
-    private Mono<Long> write(UnclusteredTicket ticket, List<Long> issues) {
-        Mono<Long> issue = issues.isEmpty() ? nextIssueId() : Mono.just(issues.get(0));
-        return issue.flatMap(found ->
-                        assignIssue(ticket, found).filter(still -> still).flatMap(still -> merge(issues, found)))
-                .thenReturn(ticket.id());
+    private Mono<Long> store(List<UnclusteredTicket> batch, PendingIssues pending) {
+        return sql.query(
+                        Long.class,
+                        ASSIGN,
+                        batch.stream().map(UnclusteredTicket::id).toList(),
+                        batch.stream()
+                                .map(ticket -> pending.chosenFor(ticket.id()))
+                                .toList(),
+                        batch.stream().map(UnclusteredTicket::category).toList(),
+                        batch.stream()
+                                .map(ticket -> ticket.place() == null
+                                        ? 0L
+                                        : ticket.place().value())
+                                .toList())
+                .collectList()
+                .delayUntil(
+                        stored -> Flux.fromIterable(pending.mergesBy(stored)).concatMap(this::merge))
+                .map(stored -> (long) stored.size());
     }
 
-    private Mono<Long> nextIssueId() {
-        return sql.queryFirst(Long.class, "select nextval('issue_serial')");
-    }
-
-    /** Stores the issue, unless the ticket was corrected or its text erased in the meantime. */
-    private Mono<Boolean> assignIssue(UnclusteredTicket ticket, long issue) {
-        return sql.update(
-                        """
-                        update ticket set issue_id = $1
-                        where id = $2 and issue_id is null and category = $3 and not words_forgotten
-                          and place_id is not distinct from nullif($4, 0)""",
-                        issue,
-                        ticket.id(),
-                        ticket.category(),
-                        ticket.place() == null ? 0L : ticket.place().value())
-                .map(rows -> rows == 1);
-    }
-
-    private Mono<Void> merge(List<Long> issues, long one) {
-        return issues.size() < 2
-                ? Mono.empty()
-                : sql.execute(
-                        "update ticket set issue_id = $1 where issue_id = any($2)", one, issues.toArray(Long[]::new));
+    private Mono<Void> merge(List<Long> issues) {
+        return sql.execute(
+                "update ticket set issue_id = $1 where issue_id = any($2::bigint[])",
+                issues.get(0),
+                issues.subList(1, issues.size()));
     }
 }

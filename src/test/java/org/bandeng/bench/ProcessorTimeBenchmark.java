@@ -3,11 +3,13 @@ package org.bandeng.bench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import org.awaitility.Awaitility;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,10 +27,10 @@ public final class ProcessorTimeBenchmark implements Callable<Integer> {
     @Option(names = "--jar", description = "Today's jar")
     Path jar = Path.of("target/bandeng.jar");
 
-    @Option(names = "--rounds", description = "Runs of each program, for each kind of load")
+    @Option(names = "--rounds", description = "Rounds for each kind of load, of four runs of each program")
     int rounds = 6;
 
-    @Option(names = "--residents", description = "Residents in a run; twice as many warm a program up")
+    @Option(names = "--residents", description = "Residents in a round; twice as many warm a program up")
     int residents = 200;
 
     public static void main(String[] arguments) {
@@ -50,6 +52,7 @@ public final class ProcessorTimeBenchmark implements Callable<Integer> {
             Side today = new Side(current, scenario);
             before.play(2 * residents);
             today.play(2 * residents);
+            awaitIdle(weChat, earlier, current);
             Reading firstBefore = before.read();
             Reading firstToday = today.read();
             DoubleSummaryStatistics ratios = new DoubleSummaryStatistics();
@@ -57,10 +60,10 @@ public final class ProcessorTimeBenchmark implements Callable<Integer> {
                 // Both clocks run through the whole round, so that pushes and jobs after the last reply count too.
                 Reading fromBefore = before.read();
                 Reading fromToday = today.read();
-                for (Side side : round % 2 == 0 ? List.of(before, today) : List.of(today, before)) {
-                    side.play(residents);
+                for (Side side : List.of(before, today, today, before, today, before, before, today)) {
+                    side.play(residents / 4);
                 }
-                weChat.awaitQuiet();
+                awaitIdle(weChat, earlier, current);
                 ratios.accept(today.read().since(fromToday).millisEach()
                         / before.read().since(fromBefore).millisEach());
             }
@@ -68,6 +71,19 @@ public final class ProcessorTimeBenchmark implements Callable<Integer> {
             System.out.printf(
                     "today / release, %s: %.2f (single rounds %.2f to %.2f)%n",
                     load, today.report("today, " + load, firstToday) / base, ratios.getMin(), ratios.getMax());
+        }
+    }
+
+    /** A busy program puts off the search for tickets about the same problem. That work belongs to the messages too. */
+    private static void awaitIdle(WeChatStub weChat, RunningBuild... programs) throws InterruptedException {
+        weChat.awaitQuiet();
+        for (RunningBuild program : programs) {
+            Awaitility.await()
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .atMost(Duration.ofMinutes(2))
+                    .until(() -> program.names("select id as name from ticket where issue_id is null limit 1")
+                            .isEmpty());
         }
     }
 

@@ -38,7 +38,7 @@ public class BandengApplication {
         HotSpotDiagnosticMXBean java = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         // The percentage of the heap that the JVM keeps free; the default is 40 to 70.
         java.setVMOption("MinHeapFreeRatio", "10");
-        java.setVMOption("MaxHeapFreeRatio", "20");
+        java.setVMOption("MaxHeapFreeRatio", "10");
         System.gc();
     }
 

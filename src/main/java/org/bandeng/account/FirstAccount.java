@@ -57,9 +57,18 @@ public class FirstAccount {
     /** Creates the account if it does not exist. */
     public Mono<Void> createIfMissing() {
         return accounts.findByUsername(USERNAME)
+                .publishOn(Schedulers.boundedElastic())
+                .doOnNext(account -> dropOutdatedPasswordFile(account.passwordHash()))
                 .map(account -> true)
                 .switchIfEmpty(Mono.defer(this::create))
                 .then();
+    }
+
+    /** A restore replaces the account of a machine that was started before. The banner must not print its former password. */
+    private void dropOutdatedPasswordFile(String hash) {
+        if (password().filter(first -> !encoder.matches(first, hash)).isPresent()) {
+            deletePasswordFile();
+        }
     }
 
     private Mono<Boolean> create() {

@@ -22,7 +22,7 @@ public final class Launcher {
             System.err.println("Bandeng cannot start. It needs Java " + NEEDED + " or newer, and this is Java "
                     + version + ". Install a newer one, or set JAVA_HOME and PATH to it.");
             System.err.println(
-                    "小板凳无法启动。需要 Java " + NEEDED + " 或更高版本，当前是 Java " + version + "。请安装新版本，或把 JAVA_HOME 和 PATH 指向它。");
+                    "板凳无法启动。需要 Java " + NEEDED + " 或更高版本，当前是 Java " + version + "。请安装新版本，或把 JAVA_HOME 和 PATH 指向它。");
             System.exit(78);
         }
         Class.forName("org.bandeng.BandengApplication")

@@ -19,7 +19,7 @@ final class OneLineFailureReporter implements FailureAnalysisReporter {
         LOG.error("Bandeng cannot start. {}{}", analysis.getDescription().strip(), remedy);
         Optional.ofNullable(analysis.getCause())
                 .flatMap(StartFailureAnalyzer::explain)
-                .ifPresent(text -> LOG.error("小板凳无法启动。{}", text.chinese()));
+                .ifPresent(text -> LOG.error("板凳无法启动。{}", text.chinese()));
     }
 
     /** Ends Spring Boot's own report of a failure that {@link StartFailureAnalyzer} does not know. */
@@ -31,7 +31,7 @@ final class OneLineFailureReporter implements FailureAnalysisReporter {
             LOG.error(
                     "The start failed unexpectedly: {}. Check the settings and files that were changed last. If they are right, report the log above.",
                     reason);
-            LOG.error("小板凳无法启动。出现意外错误：{}。请检查最近改动过的设置和文件；如果都没问题，请把上面的日志反馈给开发者。", reason);
+            LOG.error("板凳无法启动。出现意外错误：{}。请检查最近改动过的设置和文件；如果都没问题，请把上面的日志反馈给开发者。", reason);
         }
     }
 }

@@ -136,14 +136,14 @@ final class StartFailureAnalyzer implements FailureAnalyzer {
     private static BilingualText access(AccessDeniedException failure) {
         return new BilingualText(
                         "This user may not read or write \"%s\". Give its folder to the user that runs Bandeng, with chown -R and chmod -R u+rwX.",
-                        "当前用户无权读写“%s”。请用 chown -R 把所在目录的属主改为运行小板凳的用户，再用 chmod -R u+rwX 补上权限。")
+                        "当前用户无权读写“%s”。请用 chown -R 把所在目录的属主改为运行板凳的用户，再用 chmod -R u+rwX 补上权限。")
                 .formatted(failure.getFile());
     }
 
     private static BilingualText migration(FlywayException failure) {
         return new BilingualText(
                         "The tables could not be created or checked: %s. Bandeng needs a database of its own that belongs to spring.r2dbc.username. If it has one, report this message.",
-                        "无法创建或校验数据表：%s。请确认这个数据库只供小板凳使用，且属主是 spring.r2dbc.username；如果都没问题，请把这条消息反馈给开发者。")
+                        "无法创建或校验数据表：%s。请确认这个数据库只供板凳使用，且属主是 spring.r2dbc.username；如果都没问题，请把这条消息反馈给开发者。")
                 .formatted(String.valueOf(failure.getMessage()).strip().replaceAll("\\s+", " "));
     }
 }

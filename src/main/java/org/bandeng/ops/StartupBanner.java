@@ -36,7 +36,7 @@ class StartupBanner {
         log.info(
                 "Bandeng is ready.\n\n{}\n",
                 lines.stream().map(BilingualText::english).collect(Collectors.joining("\n")));
-        log.info("小板凳已启动。\n\n{}\n", lines.stream().map(BilingualText::chinese).collect(Collectors.joining("\n")));
+        log.info("板凳已启动。\n\n{}\n", lines.stream().map(BilingualText::chinese).collect(Collectors.joining("\n")));
     }
 
     private List<BilingualText> lines() {

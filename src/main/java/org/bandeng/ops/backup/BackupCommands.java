@@ -156,7 +156,7 @@ public final class BackupCommands {
         MissingFiles missing = database.missingFiles(!masterKey(environment).isBlank());
         return new BilingualText(
                         "%s%n%sRestored from %s. New numbers skip ahead. Start Bandeng with your settings, or start it again if it runs.",
-                        "%s%n%s已从 %s 恢复，新的编号会跳过一段。请用原来的设置启动小板凳；如果它正在运行，请重启。")
+                        "%s%n%s已从 %s 恢复，新的编号会跳过一段。请用原来的设置启动板凳；如果它正在运行，请重启。")
                 .formatted(
                         restoreDialogs(environment, file, database),
                         missing.isEmpty()

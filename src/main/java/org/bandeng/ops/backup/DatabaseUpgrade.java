@@ -108,7 +108,7 @@ class DatabaseUpgrade implements FlywayMigrationStrategy {
             throw new CannotStartException(
                     new BilingualText(
                             "A later release of Bandeng has changed the tables of this database.",
-                            "这个数据库已被更高版本的小板凳升级过。"),
+                            "这个数据库已被更高版本的板凳升级过。"),
                     new BilingualText(
                             "Start that release, or go back with its command \"rollback\"; see docs/updating.md.",
                             "请启动那个版本，或用它的 rollback 命令回退，见 docs/zh/backup.md。"));

@@ -167,7 +167,7 @@ final class Restore {
         ZipEntry entry = zip.getEntry(name);
         if (entry == null) {
             throw new RefusedException(
-                    new BilingualText("\"%s\" is no backup of Bandeng.", "“%s”不是小板凳的备份文件。").formatted(zip.getName()));
+                    new BilingualText("\"%s\" is no backup of Bandeng.", "“%s”不是板凳的备份文件。").formatted(zip.getName()));
         }
         return new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8);
     }
@@ -178,7 +178,7 @@ final class Restore {
         if (known.compareTo(version) < 0) {
             throw new RefusedException(new BilingualText(
                             "The backup was made by a newer Bandeng (schema %s, this one knows %s). Install that one first.",
-                            "这份备份来自更高版本的小板凳（数据表版本 %s，当前程序只支持到 %s）。请先安装那个版本。")
+                            "这份备份来自更高版本的板凳（数据表版本 %s，当前程序只支持到 %s）。请先安装那个版本。")
                     .formatted(version, known));
         }
         try (Connection connection = connect()) {
@@ -219,7 +219,7 @@ final class Restore {
         if (!others.isEmpty()) {
             throw new RefusedException(new BilingualText(
                             "The backup is of an earlier version, and %d connections use this database. Stop every Bandeng that uses it first.",
-                            "这份备份来自较早的版本，而数据库还有 %d 个连接。请先停止所有使用它的小板凳。")
+                            "这份备份来自较早的版本，而数据库还有 %d 个连接。请先停止所有使用它的板凳。")
                     .formatted(others.size()));
         }
     }

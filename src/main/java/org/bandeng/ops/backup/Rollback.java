@@ -59,7 +59,7 @@ final class Rollback {
                 + " and pid <> pg_backend_pid() and client_addr is not null";
         if (!Backup.queryStrings(connection, others).isEmpty()) {
             throw new Restore.RefusedException(new BilingualText(
-                    "The database is in use. Stop every Bandeng that uses it first.", "数据库正在使用中。请先停止所有使用它的小板凳。"));
+                    "The database is in use. Stop every Bandeng that uses it first.", "数据库正在使用中。请先停止所有使用它的板凳。"));
         }
     }
 

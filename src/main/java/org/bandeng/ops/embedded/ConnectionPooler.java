@@ -18,7 +18,7 @@ public final class ConnectionPooler {
 
     private static final BilingualText REMEDY = new BilingualText(
             "Point spring.r2dbc.url at PostgreSQL itself, usually port 5432; Bandeng has a pool of its own. If a start then hangs, restart the pooler, whose connections may still hold a lock.",
-            "请把 spring.r2dbc.url 改为直连 PostgreSQL（端口通常是 5432），小板凳自带连接池。改后如果启动卡住，请重启该代理，它的连接可能还占着锁。");
+            "请把 spring.r2dbc.url 改为直连 PostgreSQL（端口通常是 5432），板凳自带连接池。改后如果启动卡住，请重启该代理，它的连接可能还占着锁。");
 
     private ConnectionPooler() {}
 
@@ -36,7 +36,7 @@ public final class ConnectionPooler {
                 };
         BilingualText problem = new BilingualText(
                 "PostgreSQL seems to be behind a connection pooler such as PgBouncer, which is not supported: %s.",
-                "数据库连接似乎经过了 PgBouncer 之类的连接池代理，小板凳不支持这种部署：%s。");
+                "数据库连接似乎经过了 PgBouncer 之类的连接池代理，板凳不支持这种部署：%s。");
         return typical
                 ? Optional.of(CannotStartException.temporary(problem.formatted(reason), REMEDY, failure))
                 : Optional.empty();

@@ -70,7 +70,7 @@ final class DataDirectory implements AutoCloseable {
                 throw CannotStartException.temporary(
                         new BilingualText(
                                         "The data directory \"%s\" is in use by another Bandeng%s.",
-                                        "数据目录“%s”正被另一个小板凳%s使用。")
+                                        "数据目录“%s”正被另一个板凳%s使用。")
                                 .formatted(path, holder),
                         new BilingualText(
                                 "Stop that program, or start this one with a folder of its own: --bandeng.data-dir=/another/folder",
@@ -149,7 +149,7 @@ final class DataDirectory implements AutoCloseable {
                                 .formatted(folder),
                         new BilingualText(
                                         "Give it to the user that runs Bandeng: chown -R USER \"%s\"",
-                                        "请把属主改为运行小板凳的用户：chown -R 用户名 \"%s\"")
+                                        "请把属主改为运行板凳的用户：chown -R 用户名 \"%s\"")
                                 .formatted(folder),
                         e);
             }

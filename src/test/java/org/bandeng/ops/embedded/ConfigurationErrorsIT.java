@@ -220,7 +220,7 @@ class ConfigurationErrorsIT {
                 .singleElement()
                 .asString()
                 .contains(remedy);
-        assertThat(console).containsOnlyOnce("小板凳无法启动。");
+        assertThat(console).containsOnlyOnce("板凳无法启动。");
         assertThat(console).doesNotContain("\tat ");
     }
 

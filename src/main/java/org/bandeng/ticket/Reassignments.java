@@ -118,13 +118,16 @@ class Reassignments {
                                 .collect(Collectors.toSet()));
     }
 
-    /** Returns the command that takes a ticket from its assignee. It chooses again if the first choice is no longer available. */
+    /** Returns the command that takes a ticket from its assignee. If two choices are no longer available, the office gets it. */
     Mono<TicketCommand> passOn(Ticket ticket, ChangeReason reason) {
         TicketCommand decline =
                 TicketCommand.of(TicketAction.DECLINE, Actor.SYSTEM, "").because(reason);
-        Mono<TicketCommand> choice =
-                Mono.defer(this::loadAssignmentPolicy).flatMap(policy -> nextInLine(ticket, decline, policy));
-        return choice.filterWhen(command -> lockNewAssignee(ticket, command)).switchIfEmpty(choice);
+        Mono<TicketCommand> choice = Mono.defer(this::loadAssignmentPolicy)
+                .flatMap(policy -> nextInLine(ticket, decline, policy))
+                .filterWhen(command -> lockNewAssignee(ticket, command));
+        return choice.switchIfEmpty(choice)
+                .switchIfEmpty(Mono.defer(this::loadAssignmentPolicy)
+                        .map(policy -> decline.withAssignment(policy.manual(ticket, null, null))));
     }
 
     /** Returns false if a command gives the ticket to somebody who is not {@linkplain AreaRoleRepository#lockIfAvailable available}. */

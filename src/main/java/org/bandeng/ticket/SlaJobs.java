@@ -92,14 +92,20 @@ public class SlaJobs {
                         .flatMap(ticket -> residents.tryLock(ticket.resident()))
                         .flatMap(locked -> tickets.byNumber(number))
                         .filter(ticket -> ticket.version() == version)
-                        .flatMap(ticket -> reassignments
-                                .escalateOrReassign(ticket, ChangeReason.UNREACHED)
+                        .flatMap(ticket -> nextAfterUnreached(ticket)
                                 .filter(command -> alertsSomebodyNew(ticket, command, dispatchersHear))
                                 .switchIfEmpty(lastResort(ticket))
                                 .flatMap(command -> ticketService.applyDecided(ticket, command))
                                 .defaultIfEmpty(ticket))
                         .delayUntil(then))
                 .delayUntil(ticket -> live.publish(ticket.resident()));
+    }
+
+    /** The check refreshes the staff. The second choice stands without one, because an emergency cannot wait for a lock. */
+    private Mono<TicketCommand> nextAfterUnreached(Ticket ticket) {
+        Mono<TicketCommand> choice = Mono.defer(() -> reassignments.escalateOrReassign(ticket, ChangeReason.UNREACHED));
+        return choice.filterWhen(command -> reassignments.lockNewAssignee(ticket, command))
+                .switchIfEmpty(choice);
     }
 
     /** If nobody is on duty and the office does not act, somebody's day off is the lesser harm. */

@@ -123,6 +123,26 @@ class LeaveIT extends StaffedOffice {
     }
 
     @Test
+    void aJobDoesNotPassToSomebodyWhoseLeaveIsBeingSaved() throws Exception {
+        generate("临风苑", "buildings=1", "units=1");
+        Worker first = worker("杨师傅", "电工", "临风苑", 1);
+        Worker second = worker("朱师傅", "电工", "临风苑", 2);
+        TicketNumber job = lamp("临风苑1号楼1单元");
+        assertThat(ticket(job).assignee()).isEqualTo(first.id());
+        try (Connection other = program.openDatabase();
+                Statement statement = other.createStatement()) {
+            other.setAutoCommit(false);
+            statement.execute("update staff set away_until = '2999-01-01' where id = "
+                    + second.id().value());
+
+            assertThat(first.chat().says("我请假三天")).contains("请假记下了");
+
+            assertThat(ticket(job).assignee()).isNull();
+            other.commit();
+        }
+    }
+
+    @Test
     void aBacklogStarvesNeitherEmergenciesNorLaterTickets() throws Exception {
         generate("听雨苑", "buildings=1", "units=1");
         generate("望江苑", "buildings=2", "units=1");
@@ -156,6 +176,7 @@ class LeaveIT extends StaffedOffice {
                 .mapToObj(String::valueOf)
                 .flatMap(digits -> TicketNumber.parse(digits).stream())
                 .toList();
+        assertThat(numbers).hasSize(times);
         Object columns = program.value("""
                 select string_agg(quote_ident(column_name), ', ') from information_schema.columns
                 where table_name = 'ticket' and is_generated = 'NEVER' and column_name not in ('id', 'number')""");

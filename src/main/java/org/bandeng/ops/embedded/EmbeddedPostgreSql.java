@@ -128,13 +128,21 @@ final class EmbeddedPostgreSql implements AutoCloseable {
         }
     }
 
+    /** Setup writes the password file last, so this is what a broken setup has left. But a partial copy of real data looks the same. */
+    private static void clearUnfinished(Path data) throws IOException {
+        if (Files.exists(data.resolve("global/pg_control"))) {
+            Path aside = Files.move(data, data.resolveSibling("data-without-password-" + System.currentTimeMillis()));
+            log.warn("A database without a password file was moved to {}", aside);
+        }
+        FileSystemUtils.deleteRecursively(data);
+    }
+
     /** Starts the server. The first start takes several seconds. */
     synchronized void start() throws IOException {
         Path data = folder.resolve("data");
         ChildProcess.stopOrphan(data.resolve("postmaster.pid"), PROGRAM);
         if (fresh) {
-            // Setup writes the password file last. If it is missing, no data was ever stored here.
-            FileSystemUtils.deleteRecursively(data);
+            clearUnfinished(data);
         }
         PostgreSqlInstallation found =
                 PostgreSqlInstallation.find(data, PostgreSqlInstallation.systemFolders(), unpacked);

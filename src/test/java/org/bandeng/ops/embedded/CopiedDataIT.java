@@ -50,6 +50,10 @@ class CopiedDataIT {
         Files.delete(folder.resolve("password"));
         assertThatThrownBy(this::startAndStopPostgreSql).hasMessageContaining("password file");
         assertThat(data.resolve("postgresql.auto.conf")).content().contains("no_such_setting");
+
+        Files.delete(data.resolve("postmaster.opts"));
+        startAndStopPostgreSql();
+        assertThat(folder).isDirectoryRecursivelyContaining("glob:**/data-without-password-*/postgresql.auto.conf");
     }
 
     @Test

@@ -7,7 +7,8 @@ create or replace function write_changes(kinds text[], statements text[], step_r
     language plpgsql
     -- The planner takes every JSON array for a hundred rows, and would read a whole table of some thousands to join them.
     set enable_seqscan = off set enable_hashjoin = off set enable_mergejoin = off
-    set plan_cache_mode = force_generic_plan
+    -- A plan stays until its tables are next analysed. They may grow meanwhile, so it should not copy one to loop over it.
+    set enable_material = off set plan_cache_mode = force_generic_plan
     -- A locked row must not hold up the other units. They are tried again one by one.
     set lock_timeout = '200ms'
 as $$

@@ -13,7 +13,7 @@ final class Categorizer {
     /** The probability from which the character model decides alone. Above it, the embeddings overturn under one guess in a hundred. */
     private static final double CHARACTER_MODEL_THRESHOLD = 0.85;
 
-    /** If no problem is even this probable by its characters, the embeddings lift none far enough to count. */
+    /** In the test messages, the embeddings never lifted a problem whose characters made it less probable than this. */
     private static final double FAINT = 0.03;
 
     /** The weight of the character model against the embeddings; chosen among 0.4, 0.5, 0.6 and 0.7. */
@@ -86,7 +86,9 @@ final class Categorizer {
                 .mapToDouble(Map.Entry::getValue)
                 .max()
                 .orElse(0);
-        return best >= CHARACTER_MODEL_THRESHOLD || (probabilities.containsKey(PassageClassifier.NONE) && best < FAINT);
+        return best >= CHARACTER_MODEL_THRESHOLD
+                || (probabilities.getOrDefault(PassageClassifier.NONE, 0.0) >= CHARACTER_MODEL_THRESHOLD
+                        && best < FAINT);
     }
 
     /** FNV-1a with 64 bits. */

@@ -12,7 +12,8 @@ class CategorizerTest {
     @CsvSource({
         "lift, 0.9, 0.05, true",
         "lift, 0.8, 0.1, false",
-        "-, 0.7, 0.02, true",
+        "-, 0.9, 0.02, true",
+        "-, 0.7, 0.02, false",
         "-, 0.9, 0.05, false",
         "-, 0.1, 0.9, true",
         "lift, 0.02, 0.02, false"

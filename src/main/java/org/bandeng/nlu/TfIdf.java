@@ -5,6 +5,9 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.bandeng.chinese.FuzzyPinyin;
 
@@ -38,14 +41,24 @@ final class TfIdf {
 
     private final TermIndex index;
 
-    /** The inverse document frequency of each term. */
-    private final float[] rarity;
+    /** The inverse document frequencies that occur. Millions of terms share a few thousand values. */
+    private final float[] rarities;
+
+    /** For each term, the position of its value among those. It takes half the memory of the value. */
+    private final char[] rarityOf;
 
     private TfIdf(boolean extended, long[] terms, float[] rarity) {
         this.extended = extended;
         this.terms = terms;
         this.index = new TermIndex(terms);
-        this.rarity = rarity;
+        this.rarityOf = new char[rarity.length];
+        Map<Float, Character> positions = new HashMap<>();
+        Function<Float, Character> next = value -> (char) positions.size();
+        for (int i = 0; i < rarity.length; i++) {
+            rarityOf[i] = positions.computeIfAbsent(rarity[i], next);
+        }
+        this.rarities = new float[positions.size()];
+        positions.forEach((value, position) -> rarities[position] = value);
     }
 
     /**
@@ -110,7 +123,7 @@ final class TfIdf {
             int number = index.positionOf(all[i]);
             if (number >= 0) {
                 numbers[known] = number;
-                values[known] = (next - i == 1 ? 1 : (float) (1 + Math.log(next - i))) * rarity[number];
+                values[known] = (next - i == 1 ? 1 : (float) (1 + Math.log(next - i))) * rarities[rarityOf[number]];
                 square += values[known] * values[known];
                 known++;
             }
@@ -187,7 +200,7 @@ final class TfIdf {
         out.writeInt(terms.length);
         for (int i = 0; i < terms.length; i++) {
             out.writeLong(terms[i]);
-            out.writeFloat(rarity[i]);
+            out.writeFloat(rarities[rarityOf[i]]);
         }
     }
 

@@ -2,6 +2,7 @@ package org.bandeng.data;
 
 import java.time.Duration;
 import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -9,6 +10,7 @@ import reactor.core.publisher.Mono;
 /** Keeps in Redis what was uploaded, until its preview is confirmed. Only the latest few stay, because each may take 14 MB. */
 @Component
 @RequiredArgsConstructor
+@Slf4j
 public class PreviewStore {
 
     static final int MAX_PREVIEWS = 8;
@@ -36,6 +38,7 @@ public class PreviewStore {
     public Mono<Void> forget(String key) {
         return redis.delete(key)
                 .then(redis.opsForList().remove(LATEST, 1, key))
+                .doOnError(problem -> log.warn("An import's preview stays until it expires", problem))
                 .onErrorComplete()
                 .then();
     }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.bandeng.account.FirstAccount;
 import org.bandeng.account.web.PublicAddress;
 import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.publishing.PublishedDialogs;
@@ -86,6 +87,7 @@ class SetupGuideIT {
     @Test
     @Order(1)
     void theGuideOpensAfterTheFirstPasswordIsChanged() throws Exception {
+        program.bean(FirstAccount.class).createIfMissing().block();
         String first = Files.readString(DATA.resolve("first-password"));
         assertThat(logIn(admin, first)).isEqualTo("/inbox");
         assertThat(page("/inbox").select("#sandbox a[href=/inbox/setup]")).hasSize(1);
@@ -383,5 +385,15 @@ class SetupGuideIT {
         Document page = Jsoup.parse(admin.get(path).body());
         assertThat(page.text()).doesNotContain("??");
         return page;
+    }
+
+    @Test
+    @Order(2)
+    void aStartDropsAFirstPasswordThatNoLongerWorks() throws Exception {
+        Path file = Files.writeString(DATA.resolve("first-password"), "from-before-a-restore");
+
+        program.bean(FirstAccount.class).createIfMissing().block();
+
+        assertThat(file).doesNotExist();
     }
 }

@@ -123,6 +123,10 @@ class RedisClusterIT {
         admin.post("/inbox/staff/" + colleague + "/left", form);
         assertThat(admin.post("/inbox/account", form).headers().firstValue("location"))
                 .hasValue("/login?changed");
+
+        sessions.redis.configSet("min-replicas-to-write", "0");
+        assertThat(admin.get("/inbox").headers().firstValue("location").orElse(""))
+                .startsWith("/login");
     }
 
     private static int post(Clerk clerk, String path) throws Exception {

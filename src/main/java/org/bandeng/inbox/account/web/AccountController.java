@@ -1,6 +1,7 @@
 package org.bandeng.inbox.account.web;
 
 import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.account.AuditLog;
 import org.bandeng.account.PasswordPolicy;
 import org.bandeng.account.Reauthentication;
@@ -19,6 +20,7 @@ import reactor.core.publisher.Mono;
 /** Lets users change their own password. A change ends all their sessions. */
 @Controller
 @RequiredArgsConstructor
+@Slf4j
 class AccountController {
 
     private final StaffRepository accounts;
@@ -68,6 +70,9 @@ class AccountController {
     /** Follows a change of the user's own credentials. That revokes the session even if Redis fails to delete it. */
     static Mono<Void> auditAndLogOut(ServerWebExchange exchange) {
         return AuditLog.writePending(exchange)
-                .then(exchange.getSession().flatMap(WebSession::invalidate).onErrorComplete());
+                .then(exchange.getSession()
+                        .flatMap(WebSession::invalidate)
+                        .doOnError(problem -> log.warn("An ended session could not be deleted", problem))
+                        .onErrorComplete());
     }
 }

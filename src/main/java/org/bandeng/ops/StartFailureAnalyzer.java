@@ -34,7 +34,7 @@ final class StartFailureAnalyzer implements FailureAnalyzer {
     private static final BilingualText CORRECT_IT = new BilingualText("Correct it and start again.", "请改正后重新启动。");
     private static final Map<Class<?>, Object> EXAMPLES = Map.of(
             Duration.class,
-            new BilingualText("30s or 2m", "30s 或 2m"),
+            new BilingualText("30s, 2m (minutes) or 365d", "30s（秒）、2m（分钟）或 365d（天）"),
             DataSize.class,
             "64KB",
             Integer.class,

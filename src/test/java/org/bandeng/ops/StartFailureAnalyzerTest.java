@@ -79,8 +79,8 @@ class StartFailureAnalyzerTest {
 
         assertThat(StartFailureAnalyzer.explain(catchThrowable(() -> settings.bind("wait", Duration.class))))
                 .contains(new BilingualText(
-                        "wait is \"两分钟\", which cannot be read. Write it like this: 30s or 2m.",
-                        "设置 wait 的值“两分钟”无法识别。请照这样写：30s 或 2m。"));
+                        "wait is \"两分钟\", which cannot be read. Write it like this: 30s, 2m (minutes) or 365d.",
+                        "设置 wait 的值“两分钟”无法识别。请照这样写：30s（秒）、2m（分钟）或 365d（天）。"));
     }
 
     @Test

@@ -10,8 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** Classifies a message in stages, cheapest first: exact match, character model, embeddings. */
 final class Categorizer {
 
-    /** The probability from which the character model decides alone. Above it, the embeddings overturn under one guess in a hundred. */
-    private static final double CHARACTER_MODEL_THRESHOLD = 0.85;
+    /** The probability from which the character model decides alone. A lower one makes the bot sure of more wrong guesses. */
+    private static final double CHARACTER_MODEL_THRESHOLD = 0.95;
+
+    /** The probability that is enough for "no problem", if each problem is {@link #FAINT}. */
+    private static final double PROBABLY_NONE = 0.85;
 
     /** In the test messages, the embeddings never lifted a problem whose characters made it less probable than this. */
     private static final double FAINT = 0.03;
@@ -79,16 +82,15 @@ final class Categorizer {
         return new Guesses(ordered(byCharacters), Analysis.Stage.MEANING);
     }
 
-    /** Overlooking a problem is the worse mistake, so "none of them" is settled only if every problem is improbable. */
+    /** Returns whether the character model's probabilities make the search for nearest examples needless. */
     static boolean isSettled(Map<String, Double> probabilities) {
+        double none = probabilities.getOrDefault(PassageClassifier.NONE, 0.0);
         double best = probabilities.entrySet().stream()
                 .filter(each -> !each.getKey().equals(PassageClassifier.NONE))
                 .mapToDouble(Map.Entry::getValue)
                 .max()
                 .orElse(0);
-        return best >= CHARACTER_MODEL_THRESHOLD
-                || (probabilities.getOrDefault(PassageClassifier.NONE, 0.0) >= CHARACTER_MODEL_THRESHOLD
-                        && best < FAINT);
+        return Math.max(best, none) >= CHARACTER_MODEL_THRESHOLD || (none >= PROBABLY_NONE && best < FAINT);
     }
 
     /** FNV-1a with 64 bits. */

@@ -10,12 +10,12 @@ class CategorizerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "lift, 0.9, 0.05, true",
-        "lift, 0.8, 0.1, false",
+        "lift, 0.96, 0.02, true",
+        "lift, 0.9, 0.02, false",
         "-, 0.9, 0.02, true",
         "-, 0.7, 0.02, false",
         "-, 0.9, 0.05, false",
-        "-, 0.1, 0.9, true",
+        "-, 0.02, 0.96, true",
         "lift, 0.02, 0.02, false"
     })
     void asksTheNearestExamplesOnlyInDoubt(String label, double ofLabel, double ofLeak, boolean settled) {

@@ -8,6 +8,8 @@ import org.bandeng.data.DueJob;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Measures the disk of the data directory in the background, so that no page or scrape waits for it. */
 @Component
@@ -34,8 +36,8 @@ public class DiskMonitor {
     }
 
     @DueJob
-    void refresh() {
-        space = measure(directory);
+    Mono<Void> refresh() {
+        return Mono.<Void>fromRunnable(() -> space = measure(directory)).subscribeOn(Schedulers.boundedElastic());
     }
 
     private static DiskSpace measure(File directory) {

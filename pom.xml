@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.1.2</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
 
@@ -34,10 +34,6 @@
     <java.version>17</java.version>
     <start-class>org.bandeng.Launcher</start-class>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- 4.2.19, which Spring Boot 4.1.2 manages, lacks some native classifier jars. -->
-    <netty.version>4.2.18.Final</netty.version>
-    <!-- 6.1 has the thread pool that keeps to its size while tests block. -->
-    <junit-jupiter.version>6.1.3</junit-jupiter.version>
     <spring-modulith.version>2.1.1</spring-modulith.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
     <embedded-redis.binaries>redis-server-*-linux-amd64,redis-server-*-linux-arm64</embedded-redis.binaries>

@@ -139,6 +139,7 @@ public final class Browser implements AutoCloseable {
             origins.add(url.replaceFirst("(//[^/]*).*", "$1"));
         }
         driver.get(url);
+        RawMessageKeys.assertNoneIn((String) script("return document.documentElement.textContent"));
         return this;
     }
 
@@ -186,9 +187,11 @@ public final class Browser implements AutoCloseable {
     /** Runs the script until it has clicked, and then waits for the next page, or for the answer to htmx or fetch. */
     private void awaitClick(String script, String argument) {
         awaitScript(script, argument);
-        awaitScript(
-                "return !window.leaving && !window.fetching && document.readyState === 'complete' && !all('.htmx-request, .htmx-swapping, .htmx-settling').length",
+        Object page = awaitScript(
+                "return !window.leaving && !window.fetching && document.readyState === 'complete' && !all('.htmx-request, .htmx-swapping, .htmx-settling').length"
+                        + " && document.documentElement.textContent",
                 "the answer to the click on " + argument);
+        RawMessageKeys.assertNoneIn((String) page);
     }
 
     /** Waits until the element is there, and clicks it; again if the page replaced it meanwhile. */

@@ -1,5 +1,6 @@
 package org.bandeng.setup.settings.web;
 
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +13,7 @@ import org.bandeng.conversation.history.Transcript;
 import org.bandeng.ops.privacy.RetentionJob;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ui.Times;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.ControllerAdvice;
@@ -37,8 +39,8 @@ class RulesAdvice {
     /** A day whose opening hours differ from the usual ones for its weekday. */
     record Day(LocalDate date, String weekday, String hours) {}
 
-    /** A retention period. Zero days means that the data is kept while its owner exists, or forever. */
-    record RetentionRow(String name, long days, String oldest) {}
+    /** A retention period. The days are null if the data is kept while its owner exists, or forever. */
+    record RetentionRow(String name, @Nullable Long days, String oldest) {}
 
     /** With the exchange as a parameter, Spring would take the response for written and drop all other attributes. */
     @ModelAttribute
@@ -79,12 +81,13 @@ class RulesAdvice {
     }
 
     private List<RetentionRow> retentionRows(String oldest) {
+        Duration conversations = retention.conversations();
         return List.of(
-                new RetentionRow("conversations", retention.conversations().toDays(), oldest),
+                new RetentionRow("conversations", conversations.isZero() ? null : conversations.toDays(), oldest),
                 new RetentionRow("callers", PhoneContacts.RETENTION.toDays(), ""),
                 new RetentionRow("recordings", DialogHistory.RETENTION.toDays(), ""),
                 new RetentionRow("audit", audit.retention().toDays(), ""),
-                new RetentionRow("tickets", 0, ""),
-                new RetentionRow("left", 0, ""));
+                new RetentionRow("tickets", null, ""),
+                new RetentionRow("left", null, ""));
     }
 }

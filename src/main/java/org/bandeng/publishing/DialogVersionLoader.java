@@ -1,11 +1,13 @@
 package org.bandeng.publishing;
 
+import jakarta.annotation.PreDestroy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
@@ -13,7 +15,6 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFiles;
-import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.ProblemsException;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -34,6 +35,7 @@ class DialogVersionLoader {
     private final PublishedDialogs dialogs;
     private final DialogVersionRepository versions;
     private final Clock clock;
+    private volatile boolean stopped;
 
     /**
      * Stores the published versions and loads the older ones that open conversations may still use. Blocks the startup thread, so
@@ -54,6 +56,12 @@ class DialogVersionLoader {
         }
     }
 
+    /** The check can keep a core busy for a minute, and must not outlive the program. */
+    @PreDestroy
+    void stopChecking() {
+        stopped = true;
+    }
+
     private Mono<List<Script>> loadOlderRevisions() {
         return versions.activeSince(Instant.now(clock).minus(VERSION_LOOKBACK))
                 .publishOn(Schedulers.boundedElastic())
@@ -72,9 +80,13 @@ class DialogVersionLoader {
                 .filter(name -> Stream.of("phrases.yaml", name + ".yaml", name + DialogFiles.EXAMPLES)
                         .anyMatch(modified::contains))
                 .collect(Collectors.toSet());
-        List<Problem> problems =
-                ScriptChecker.checkChanged(release.scripts(), changed).problems();
-        problems.forEach(problem -> log.error("Residents meet a script with a mistake: {}", problem));
+        try {
+            ScriptChecker.checkChanged(release.scripts(), changed, () -> stopped)
+                    .problems()
+                    .forEach(problem -> log.error("Residents meet a script with a mistake: {}", problem));
+        } catch (CancellationException unfinished) {
+            log.warn("Bandeng stopped before the changed scripts were checked. Run \"dialogs check\".");
+        }
     }
 
     private Optional<Script> script(DialogVersionRepository.Version version) {

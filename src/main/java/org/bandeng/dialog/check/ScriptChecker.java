@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
@@ -44,6 +46,15 @@ public final class ScriptChecker {
      * @param changed the names of the changed scripts; scripts that lead to them are explored too
      */
     public static ScriptCheckReport checkChanged(Scripts scripts, Set<String> changed) {
+        return checkChanged(scripts, changed, () -> false);
+    }
+
+    /**
+     * Checks the changed scripts, and asks before each one whether the report is still wanted.
+     *
+     * @throws CancellationException if it is not
+     */
+    public static ScriptCheckReport checkChanged(Scripts scripts, Set<String> changed, BooleanSupplier cancelled) {
         Set<String> affected = new HashSet<>(changed);
         boolean exits = ScriptGraph.EXITS.stream()
                 .flatMap(event -> scripts.forEvent(event).stream())
@@ -58,7 +69,7 @@ public final class ScriptChecker {
         while (scripts.all().stream().anyMatch(script -> leadsTo(script, affected) && affected.add(script.name()))) {
             // Repeat until all scripts that lead indirectly to a changed one are added.
         }
-        return check(scripts, script -> affected.contains(script.name()));
+        return check(scripts, script -> affected.contains(script.name()), cancelled);
     }
 
     private static boolean mayReachExit(Script script) {
@@ -75,20 +86,24 @@ public final class ScriptChecker {
 
     /** Checks all scripts statically, but explores only the selected ones. */
     static ScriptCheckReport check(Scripts scripts, Predicate<Script> walked) {
+        return check(scripts, walked, () -> false);
+    }
+
+    private static ScriptCheckReport check(Scripts scripts, Predicate<Script> walked, BooleanSupplier cancelled) {
         ScriptChecker checker = new ScriptChecker(scripts, walked);
         new ScriptGraph(scripts, checker.problems::add).check();
         scripts.all().forEach(script -> new DataFlowChecker(script, scripts)
                 .check(checker.problems::add, checker.notes::add));
         // Exploration would not end if the scripts form a cycle.
         if (checker.problems.isEmpty()) {
-            checker.explore();
+            checker.explore(cancelled);
         }
         checker.problems.sort(BY_POSITION);
         checker.notes.sort(BY_POSITION);
         return new ScriptCheckReport(checker.problems, checker.notes, checker.explored);
     }
 
-    private void explore() {
+    private void explore(BooleanSupplier cancelled) {
         Scripts longest = new Scripts(
                 scripts.all().stream()
                         .map(LongestPrompts::of)
@@ -99,6 +114,9 @@ public final class ScriptChecker {
         Set<String> steps = new HashSet<>();
         Set<String> moves = new HashSet<>();
         for (Script script : longest.all().stream().filter(walked).toList()) {
+            if (cancelled.getAsBoolean()) {
+                throw new CancellationException();
+            }
             StateExplorer explorer = new StateExplorer(longest, script, problems::add);
             try {
                 explored.add(explorer.explore());

@@ -115,6 +115,9 @@ public record Script(Head head, List<Step> steps, List<Line> lines, Map<String, 
 
     /** The question for a slot. */
     public Optional<Question> question(String slot) {
+        if (!types.containsKey(slot)) {
+            return Optional.empty();
+        }
         for (Step step : steps) {
             if (step instanceof Step.Ask ask && ask.question().slot().equals(slot)) {
                 return Optional.of(ask.question());

@@ -40,7 +40,14 @@ public final class MemoryBudget {
 
     private static long measureFreeHeap() {
         Runtime runtime = Runtime.getRuntime();
-        runtime.gc();
+        // A collection stops all threads. It cannot raise the budget if there is room for all of it anyway.
+        if (unusedHeap(runtime) < MAX_BYTES + RESERVE_BYTES) {
+            runtime.gc();
+        }
+        return unusedHeap(runtime);
+    }
+
+    private static long unusedHeap(Runtime runtime) {
         return runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
     }
 

@@ -13,8 +13,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffId;
@@ -34,19 +32,15 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Base class for scenarios that span weeks. Provides a convenor, a steward, a fitter, a fake WeChat and a manual clock. */
+@ResourceLock("town")
 public abstract class TownStories {
 
     private static final int MOST_FORMS = 5;
-
-    /** With a {@code @ResourceLock}, JUnit puts the waiting classes off, and they run alone at the end. */
-    private static final Semaphore ONE_CLASS_AT_A_TIME = new Semaphore(1, true);
 
     protected static final FakeWeChat weChat = new FakeWeChat();
     protected static final MutableClock clock = MutableClock.Months.clock();
@@ -92,17 +86,6 @@ public abstract class TownStories {
                 """)))
                 .block();
         return started;
-    }
-
-    @BeforeAll
-    @Timeout(value = 30, unit = TimeUnit.MINUTES) // Other classes may be ahead.
-    static void enterTheTown() {
-        ONE_CLASS_AT_A_TIME.acquireUninterruptibly();
-    }
-
-    @AfterAll
-    static void leaveTheTown() {
-        ONE_CLASS_AT_A_TIME.release();
     }
 
     @BeforeEach

@@ -12,6 +12,9 @@ public final class Patience implements Extension {
 
     static {
         Awaitility.setDefaultTimeout(LIMIT);
+        // Most conditions hold at once or within milliseconds, so the pauses begin short.
+        Awaitility.setDefaultPollDelay(Duration.ZERO);
+        Awaitility.setDefaultPollInterval((polls, previous) -> Duration.ofMillis(Math.min(20L * polls, 100)));
         // Otherwise an exception on any thread of the JVM would fail whichever test is waiting.
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
     }

@@ -36,6 +36,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Each store is killed and stalled while emergencies arrive. Every one gets its advice, its ticket and its alert. */
 @Isolated("The program has the timeouts of production")
@@ -114,7 +117,14 @@ class EmergencyOutageIT {
         StoreProcess redis = StoreProcess.redisOf(program);
         redis.hangs();
         try {
-            residents.forEach((each, resident) -> each.check(resident.says("5号楼3单元201 " + each.plan()), each.plan()));
+            // Each reply waits for the timeout of Redis, so several residents write at once.
+            Flux.fromIterable(residents.keySet())
+                    .flatMap(
+                            each -> Mono.fromRunnable(() -> each.check(
+                                            residents.get(each).says("5号楼3单元201 " + each.plan()), each.plan()))
+                                    .subscribeOn(Schedulers.boundedElastic()),
+                            6)
+                    .blockLast();
         } finally {
             redis.goesOn();
         }

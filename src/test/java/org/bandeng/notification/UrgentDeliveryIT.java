@@ -1,10 +1,6 @@
 package org.bandeng.notification;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
-import static com.github.tomakehurst.wiremock.client.WireMock.containing;
-import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
-import static com.github.tomakehurst.wiremock.client.WireMock.post;
-import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -22,18 +18,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An urgent message waits behind nothing. The clock stands still unless a test moves it, so no wait ends by itself. */
-@Isolated("An alarm races with sends that take 2.5 seconds")
 @Tag(Tags.FAULTS)
 class UrgentDeliveryIT extends TownStories {
 
     private static final String SERVICE = "/cgi-bin/message/custom/send";
-    private static final String TEMPLATE = "/cgi-bin/message/template/send";
+    static final String TEMPLATE = "/cgi-bin/message/template/send";
 
     /** The target of 30 s, less the usual interval at which the relay polls. */
     private static final Duration IN_TIME = Duration.ofSeconds(25);
@@ -68,28 +62,6 @@ class UrgentDeliveryIT extends TownStories {
 
         awaitStatus(put(message("着火了").urgent()), "sent");
         assertThat(weChat.pushesTo(steward.openId())).containsExactly("着火了");
-    }
-
-    @Test
-    void overtakesABacklogOfSlowSends() {
-        TestResident neighbour = livingAt("5号楼1单元102");
-        weChat.on(post(urlPathEqualTo(TEMPLATE))
-                .withRequestBody(containing(neighbour.openId()))
-                .willReturn(okJson("{}").withFixedDelay(2_500)));
-        program.rows("delete from service_window where resident_id = " + idOf(neighbour));
-        program.bean(NotificationService.class)
-                .send(
-                        List.of(new ResidentId(Long.parseLong(idOf(neighbour)))),
-                        Notice.of("works-announced").with("number", 1).with("title", "停水"))
-                .repeat(19)
-                .blockLast();
-        await().until(() -> !weChat.postsTo(TEMPLATE, neighbour.openId()).isEmpty());
-        long alarm = put(message("着火了").urgent());
-        int started = weChat.postsTo(TEMPLATE, neighbour.openId()).size();
-
-        awaitStatus(alarm, "sent");
-        assertThat(weChat.postsTo(TEMPLATE, neighbour.openId())).hasSizeLessThanOrEqualTo(started + 1);
-        program.rows("delete from delivery where resident_id = " + idOf(neighbour));
     }
 
     @ParameterizedTest
@@ -239,7 +211,7 @@ class UrgentDeliveryIT extends TownStories {
         return OutgoingMessage.ofSystem(id, "reply", text);
     }
 
-    private static long put(OutgoingMessage message) {
+    static long put(OutgoingMessage message) {
         program.bean(Outbox.class).put(message).block();
         return (Long) program.value("select max(id) from message where resident_id = "
                 + message.resident().value());
@@ -261,7 +233,7 @@ class UrgentDeliveryIT extends TownStories {
         program.rows("update service_window set remaining = %d where resident_id = %d".formatted(left, id.value()));
     }
 
-    private static void awaitStatus(long message, String status) {
+    static void awaitStatus(long message, String status) {
         awaitRow(message, "status = '" + status + "'");
     }
 

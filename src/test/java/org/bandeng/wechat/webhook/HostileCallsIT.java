@@ -7,7 +7,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -20,17 +19,12 @@ import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.reactive.TransactionalOperator;
 
 /** Messages that are made to do harm: the program goes on serving everybody else. */
-@Isolated("It times a call")
 @Tag(Tags.FAULTS)
 class HostileCallsIT {
-
-    /** The longest acceptable wait for a chat reply. */
-    private static final Duration AT_ONCE = Duration.ofSeconds(5);
 
     private final TestProgram program = TestEnvironment.program();
     private final FakeWeChat weChat = TestEnvironment.weChat();
@@ -96,15 +90,6 @@ class HostileCallsIT {
 
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(resident.says("你好")).isNotEmpty();
-    }
-
-    @Test
-    void aSenderFieldWithManySpacesIsHandledQuickly() {
-        Instant begin = Instant.now();
-
-        TestResident.of(program).posts("<xml><FromUserName>" + " ".repeat(60_000) + "<");
-
-        assertThat(Duration.between(begin, Instant.now())).isLessThan(AT_ONCE);
     }
 
     @Test

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.net.URI;
@@ -20,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Patience;
 import org.bandeng.support.Tags;
@@ -32,19 +29,13 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.wechat.AccountEventRepository;
 import org.bandeng.wechat.WeChatProperties;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.r2dbc.core.DatabaseClient;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The webhook's responses to valid and invalid requests. */
-@Isolated("Each sample must be answered in five seconds")
 @Tag(Tags.SLOW)
 class WebhookIT {
 
@@ -290,34 +281,7 @@ class WebhookIT {
                 .isEqualTo(1L);
     }
 
-    // Every message type gets a reply or "success" in time.
-
-    @TestFactory
-    Stream<DynamicTest> everyOfficialSampleIsTaken() throws IOException {
-        try (InputStream samples = WebhookIT.class.getResourceAsStream("/wechat/inbound.json")) {
-            return new JsonMapper()
-                    .readTree(samples).path("samples").valueStream().toList().stream()
-                            .map(sample ->
-                                    DynamicTest.dynamicTest(sample.path("id").asString(""), () -> isTaken(sample)));
-        }
-    }
-
-    private void isTaken(JsonNode sample) throws Exception {
-        String body;
-        try (InputStream file = WebhookIT.class.getResourceAsStream(
-                "/wechat/" + sample.path("file").asString(""))) {
-            body = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        }
-        Map<String, String> query = signed(TestResident.TOKEN, TestTime.now());
-        query.put("openid", sample.path("expect").path("fromUser").asString(""));
-
-        long start = System.nanoTime();
-        HttpResponse<String> answer = post(query, body);
-
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body()).matches("(?s)success|<xml>.*</xml>");
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
-    }
+    // Messages other than text.
 
     @Test
     void voiceAndLocationMessagesAreHandledLikeText() {

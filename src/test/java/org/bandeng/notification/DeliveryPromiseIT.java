@@ -18,6 +18,7 @@ import org.bandeng.data.StoreTimeouts;
 import org.bandeng.notification.staff.StaffMessages;
 import org.bandeng.support.MutableClock;
 import org.bandeng.support.PreparedData;
+import org.bandeng.support.SearchSize;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -41,7 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag(Tags.FAULTS)
 class DeliveryPromiseIT {
 
-    private static final int SEEDS = 40;
+    private static final int SEEDS = SearchSize.of(12, 40);
     private static final int STEPS = 60;
     private static final Duration LONGER_THAN_A_LEASE = DeliveryQueue.LEASE.plusSeconds(1);
     private static final Duration CRASH = Duration.ofMillis(400);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.bandeng.support.SearchSize;
 import org.bandeng.support.Tags;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class SimulatedMonthIT {
     private static final int STEPS_A_MONTH = 250;
     private static final int STEPS_A_PROGRESS_LINE = 2500;
     private static final long SEED = Long.getLong("simulation.seed", 1);
-    private static final int STEPS = Integer.getInteger("simulation.steps", 1500);
+    private static final int STEPS = Integer.getInteger("simulation.steps", SearchSize.of(500, 1500));
     private static final String REPLAY = System.getProperty("simulation.replay", "");
 
     /** Shrinking takes seconds for each kind of violation, so only the first few that match are shrunk. */

@@ -39,13 +39,14 @@ import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.support.SearchSize;
 import org.bandeng.support.Tags;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
 /**
- * Starts at every question of the shipped scripts and at every kind of confirmation. From there it follows every sequence of messages
+ * Starts at the questions of the shipped scripts and at every kind of confirmation. From there it follows every sequence of messages
  * and wrong guesses until nothing is asked any more, and counts the questions by itself.
  */
 @Tag(Tags.SLOW)
@@ -71,7 +72,9 @@ class QuestionLimitCheckTest {
 
     @Test
     void noQuestionIsAskedAThirdTime() {
-        List<String> questions = exploreFrom(Stream.concat(scriptQuestions(), confirmations()));
+        List<Start> starts = SearchSize.sample(10, scriptQuestions().toList());
+
+        List<String> questions = exploreFrom(Stream.concat(starts.stream(), confirmations()));
 
         assertThat(loops).isEmpty();
         assertThat(asked).containsAll(questions);

@@ -19,6 +19,7 @@ import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.support.SearchSize;
 import org.bandeng.support.Tags;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,8 +84,10 @@ class ScriptFormsTest {
     void severalQuestionsPassTheChecker() {
         NewQuestion who = new NewQuestion("您是: \"哪种\" #住户？", "住户", "choice", List.of("业主", "租户"), true);
         DialogRelease draft = edited(text -> who.addTo(SINCE.addTo(text)));
+        Set<String> explored =
+                Set.copyOf(SearchSize.sample(3, NAMES.stream().sorted().toList()));
 
-        assertThat(ScriptChecker.checkChanged(draft.scripts(), NAMES).problems())
+        assertThat(ScriptChecker.checkChanged(draft.scripts(), explored).problems())
                 .isEmpty();
         assertThat(UnusedAnswers.in(draft.scripts())).isEmpty();
     }

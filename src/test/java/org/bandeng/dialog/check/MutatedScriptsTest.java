@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.dialog.yaml.DialogFiles;
+import org.bandeng.support.SearchSize;
 import org.bandeng.support.Tags;
 import org.bandeng.yaml.Problem;
 import org.junit.jupiter.api.Tag;
@@ -23,13 +24,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Injects each type of fault into the shipped scripts and expects the checker to find it. Each type is tried on a
- * sample of the scripts it applies to, usually a sixth.
+ * sample of the scripts it applies to, usually one in {@link #PARTS}.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag(Tags.FUZZING)
 class MutatedScriptsTest {
 
-    private static final int PARTS = 6;
+    private static final int PARTS = SearchSize.of(15, 6);
 
     private static final Map<String, String> SHIPPED =
             new TreeMap<>(DialogFiles.read(Path.of("dialogs").toAbsolutePath()).texts().entrySet().stream()

@@ -27,6 +27,11 @@
     <test.heap>2g</test.heap>
     <!-- Without room for the classes, loading them would cause several full collections, which stop every program. -->
     <test.jvm>-Dfile.encoding=UTF-8 -Xms${test.heap} -Xmx${test.heap} -XX:+UseParallelGC -XX:MetaspaceSize=512m</test.jvm>
+    <!--
+      The tests run much code a few times, so the optimizing compiler would take more of the cores than it saves. Without it,
+      Java would reserve only 48 MB for compiled code. Maven itself gets the same two flags from .mvn/jvm.config.
+    -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <!-- Several programs share the JVM of the tests, and with it the log and Reactor's threads. -->
     <test.programs>-Dorg.springframework.boot.logging.LoggingSystem=org.bandeng.support.SharedLoggingSystem -Dreactor.schedulers.defaultBoundedElasticSize=200</test.programs>
     <!-- Only libraries have assert statements, and production runs without them. -->
@@ -765,7 +770,7 @@
             <include>**/*IT.java</include>
           </includes>
           <runOrder>alphabetical</runOrder>
-          <argLine>@{argLine} ${test.jvm} ${test.programs}</argLine>
+          <argLine>@{argLine} ${test.jvm} ${test.jit} ${test.programs}</argLine>
         </configuration>
       </plugin>
     </plugins>
@@ -802,7 +807,7 @@
                 <include>**/*IT.java</include>
               </includes>
               <runOrder>alphabetical</runOrder>
-              <argLine>@{argLine} ${test.jvm} ${test.programs}</argLine>
+              <argLine>@{argLine} ${test.jvm} ${test.jit} ${test.programs}</argLine>
             </configuration>
           </plugin>
         </plugins>

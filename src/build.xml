@@ -61,18 +61,16 @@
         </javac>
       </sequential>
     </macrodef>
-    <!-- Each task uses one core. -->
+    <!-- Each task uses one core. The first takes almost as long as the others together, so none waits for it. -->
     <parallel>
-      <sequential>
-        <error-prone part="main" options="${null.checks}">
-          <include name="src/main/java/**/*.java"/>
-          <excludesfile name="src/lint/exempt.txt"/>
-        </error-prone>
-        <error-prone part="test" options="-Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF">
-          <include name="src/test/java/**/*.java"/>
-          <excludesfile name="src/lint/exempt.txt"/>
-        </error-prone>
-      </sequential>
+      <error-prone part="main" options="${null.checks}">
+        <include name="src/main/java/**/*.java"/>
+        <excludesfile name="src/lint/exempt.txt"/>
+      </error-prone>
+      <error-prone part="test" options="-Xep:NullAway:OFF -Xep:RequireExplicitNullMarking:OFF">
+        <include name="src/test/java/**/*.java"/>
+        <excludesfile name="src/lint/exempt.txt"/>
+      </error-prone>
       <sequential>
         <checkstyle config="src/lint/checkstyle.xml">
           <fileset dir="." includes="src/*/java/**/*.java" excludesfile="src/lint/exempt.txt"/>

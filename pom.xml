@@ -769,7 +769,6 @@
             <include>**/*Test.java</include>
             <include>**/*IT.java</include>
           </includes>
-          <runOrder>alphabetical</runOrder>
           <argLine>@{argLine} ${test.jvm} ${test.jit} ${test.programs}</argLine>
         </configuration>
       </plugin>
@@ -806,7 +805,6 @@
                 <include>**/*Test.java</include>
                 <include>**/*IT.java</include>
               </includes>
-              <runOrder>alphabetical</runOrder>
               <argLine>@{argLine} ${test.jvm} ${test.jit} ${test.programs}</argLine>
             </configuration>
           </plugin>

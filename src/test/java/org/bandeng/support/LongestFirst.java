@@ -3,6 +3,7 @@ package org.bandeng.support;
 import java.util.Comparator;
 import java.util.Set;
 import org.bandeng.TownStories;
+import org.junit.jupiter.api.ClassDescriptor;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
 
@@ -19,7 +20,10 @@ public final class LongestFirst implements ClassOrderer {
 
     @Override
     public void orderClasses(ClassOrdererContext context) {
-        context.getClassDescriptors().sort(Comparator.comparingInt(tests -> rank(tests.getTestClass())));
+        context.getClassDescriptors()
+                .sort(Comparator.comparing(
+                        ClassDescriptor::getTestClass,
+                        Comparator.<Class<?>>comparingInt(LongestFirst::rank).thenComparing(Class::getName)));
     }
 
     /** The town's classes share a lock, so together they are the longest. One worker runs them, and the others skip them. */

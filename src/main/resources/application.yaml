@@ -86,6 +86,10 @@ server:
   compression:
     enabled: true
 management:
+  metrics:
+    observations:
+      # Operators' dashboards may use the *_active_seconds series, which Spring Boot leaves out by default.
+      include-active-long-task-timer: true
   observations:
     enable:
       spring.security: false

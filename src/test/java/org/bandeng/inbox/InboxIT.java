@@ -166,6 +166,7 @@ class InboxIT {
         assertThat(clerk.get("/actuator/prometheus").body())
                 .contains(
                         "jvm_memory_used_bytes",
+                        "http_server_requests_active_seconds",
                         "bandeng_messages_received_seconds_count",
                         "bandeng_messages_failed_total");
         assertThat(clerk.get("/actuator/env").statusCode()).isNotEqualTo(200);

@@ -63,7 +63,7 @@ class MessageKeysTest {
 
     @Test
     void everyKeyOfTheCodeIsDefined() throws IOException {
-        assertDefined(foundIn("java", "\\b(?:getMessage|shared)\\(\\s*\"([\\w.-]+)\"[,)]"));
+        assertDefined(foundIn("java", "\\b(?:getMessage|message|shared)\\(\\s*\"([\\w.-]+)\"[,)]"));
         assertDefined(foundIn("java/org/bandeng/reporting", "\\bown\\(\\s*\"([\\w.-]+)\"[,)]").stream()
                 .map(key -> "work-report." + key)
                 .toList());
@@ -87,12 +87,30 @@ class MessageKeysTest {
                 .orElse("rejected." + code);
     }
 
+    /** These pages ignore a result that has no text, because it comes from their address. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            account, inbox/account/web/AccountController.java
+            factor,  inbox/account/web/SecondFactorController.java
+            qr,      wechat/web/QrCodeController.java
+            staff,   directory/web/StaffAccountController.java
+            wechat,  wechat/web/OfficialAccountController.java
+            """)
+    void everyResultOfAFormHasAText(String group, String controller) throws IOException {
+        assertDefined(
+                foundIn("java/org/bandeng/" + controller, "(?:said=|\\b(?:refuse|redirect\\w*)\\(\")([a-z-]+)\"")
+                        .stream()
+                        .map(result -> group + "." + result)
+                        .toList());
+    }
+
     /** The name {@code IN_PROGRESS} has the code {@code in-progress}, and is stored as {@code in_progress}. */
     @ParameterizedTest
     @CsvSource(textBlock = """
             activity.description.{name},    activity.Activity$Kind
             activity.new.{name},            activity.Activity$Kind
             activity.status.{name},         activity.Activity$Status
+            actor.{stored},                 ticket.Actor$Kind
             api.status.{code},              api.webhook.WebhookDelivery$Status
             appointment.proposal.{code},    ticket.appointment.Proposal$Side
             audit.{code},                   account.AuditLog$Action
@@ -100,6 +118,7 @@ class MessageKeysTest {
             car.state.{code},               ticket.parking.MoveRequest$State
             cause.{code},                   ticket.ChangeReason
             channel.{code},                 notification.Channel
+            delivery.{code},                notification.SendResult$Status
             dialogs.group.{name},           studio.web.ScriptGroup
             event.{stored},                 ticket.TicketAction
             fact.{code},                    community.settings.Fact

@@ -243,6 +243,6 @@ class TicketExportController {
     }
 
     private String message(String key, Locale locale) {
-        return String.valueOf(words.getMessage(key, null, key, locale));
+        return words.getMessage(key, null, locale);
     }
 }

@@ -25,9 +25,10 @@ import org.junit.jupiter.api.Timeout;
 class SimulatedMonthIT {
 
     private static final int STEPS_A_MONTH = 250;
+    private static final int USUAL_STEPS = 500;
     private static final int STEPS_A_PROGRESS_LINE = 2500;
     private static final long SEED = Long.getLong("simulation.seed", 1);
-    private static final int STEPS = Integer.getInteger("simulation.steps", SearchSize.of(500, 1500));
+    private static final int STEPS = Integer.getInteger("simulation.steps", SearchSize.of(USUAL_STEPS, 1500));
     private static final String REPLAY = System.getProperty("simulation.replay", "");
 
     /** Shrinking takes seconds for each kind of violation, so only the first few that match are shrunk. */
@@ -56,12 +57,20 @@ class SimulatedMonthIT {
                 assertThat(report(program)).isEmpty();
                 assertThat(Month.KINDS.keySet())
                         .as("the kinds of step that never took effect")
-                        .noneMatch(kind -> STEPS >= STEPS_FOR_ALL_KINDS && !effective.containsKey(kind));
+                        .filteredOn(kind -> !effective.containsKey(kind))
+                        .hasSizeLessThanOrEqualTo(kindsThatMayBeMissed());
             } else {
                 assertThat(replay(program, Step.parseAll(REPLAY), System.out::print))
                         .isEmpty();
             }
         }
+    }
+
+    private static int kindsThatMayBeMissed() {
+        if (STEPS >= STEPS_FOR_ALL_KINDS) {
+            return 0;
+        }
+        return STEPS >= USUAL_STEPS ? Month.KINDS.size() / 6 : Month.KINDS.size();
     }
 
     private void simulate(SimulatedProgram program) throws Exception {

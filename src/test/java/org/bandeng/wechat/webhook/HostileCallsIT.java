@@ -1,6 +1,7 @@
 package org.bandeng.wechat.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -9,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.Tags;
@@ -69,15 +71,19 @@ class HostileCallsIT {
     void jvmErrorsInTransactionsDoNotExhaustTheConnectionPool() {
         int connections = Integer.parseInt(program.property("spring.r2dbc.pool.max-size"));
         DatabaseClient database = program.bean(DatabaseClient.class);
-        for (int i = 0; i <= connections; i++) {
+        AtomicInteger errors = new AtomicInteger();
+        // On a busy machine the timeout may come before the error.
+        await("more errors than connections").until(() -> {
             program.bean(TransactionalOperator.class)
                     .transactional(database.sql("select 1").fetch().one().flatMap(row -> {
+                        errors.incrementAndGet();
                         throw new StackOverflowError();
                     }))
                     .timeout(Duration.ofMillis(200))
                     .onErrorComplete()
                     .block();
-        }
+            return errors.get() > connections;
+        });
 
         assertThat(TestResident.of(program).says("3号楼2单元楼道灯坏了")).contains("3号楼2单元");
     }

@@ -61,7 +61,7 @@
         </javac>
       </sequential>
     </macrodef>
-    <!-- Each task uses one core. The first takes almost as long as the others together, so none waits for it. -->
+    <!-- Each task uses one core. The tasks differ in length, so three lanes keep two cores busy. -->
     <parallel>
       <error-prone part="main" options="${null.checks}">
         <include name="src/main/java/**/*.java"/>

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** The longest searches try only a part of their cases, the same in every run. With {@code -Dexhaustive} they try all. */
+/** The longest searches try only a part of their cases, the same in every run. With {@code -Dexhaustive} they have their full size. */
 public final class SearchSize {
 
     private static final boolean EXHAUSTIVE = Boolean.getBoolean("exhaustive");

@@ -63,7 +63,8 @@ class MessageKeysTest {
 
     @Test
     void everyKeyOfTheCodeIsDefined() throws IOException {
-        assertDefined(foundIn("java", "\\b(?:getMessage|message|shared)\\(\\s*\"([\\w.-]+)\"[,)]"));
+        assertDefined(foundIn("java", "\\b(?:getMessage|shared)\\(\\s*\"([\\w.-]+)\"[,)]"));
+        assertDefined(foundIn("java", "\\bmessage\\(\\s*\"([\\w.-]+)\",\\s*locale\\)"));
         assertDefined(foundIn("java/org/bandeng/reporting", "\\bown\\(\\s*\"([\\w.-]+)\"[,)]").stream()
                 .map(key -> "work-report." + key)
                 .toList());

@@ -64,8 +64,7 @@ class RedisClusterIT {
                 "--spring.data.redis.cluster.nodes[1]=127.0.0.1:" + frozen.port)) {
             assertThat(program.bean(EmbeddedStoreInfo.class).portByName()).containsOnlyKeys("PostgreSQL");
             await().atMost(PATIENCE).until(() -> readiness(program) == 200);
-            Clerk early = new Clerk(program);
-            early.logIn("admin", Staff.PASSWORD);
+            Clerk early = logInWithSessionOutside(frozen, program);
             String colleague = program.value(
                             "insert into staff (username, name, role, password_hash) values ('zhou', '周明', 'handler', 'old') returning id")
                     .toString();
@@ -99,6 +98,17 @@ class RedisClusterIT {
                     .contains("cmdstat_hgetall:")
                     .doesNotContain("cmdstat_keys:", "cmdstat_scan:");
         }
+    }
+
+    /** A session's id is random, so one in 16,384 falls into the slot of the login counters. */
+    private static Clerk logInWithSessionOutside(Node node, TestProgram program) throws Exception {
+        Clerk clerk;
+        do {
+            node.redis.flushall();
+            clerk = new Clerk(program);
+            clerk.logIn("admin", Staff.PASSWORD);
+        } while (!node.redis.keys("*:sessions:*").isEmpty());
+        return clerk;
     }
 
     /** The keys are those of 0.5.0. */

@@ -55,6 +55,18 @@ class MessageKeysTest {
                 .isEmpty();
     }
 
+    /** Only a text with arguments goes through {@link java.text.MessageFormat}, which needs its apostrophes doubled. */
+    @Test
+    void apostrophesAreDoubledOnlyBesideArguments() throws IOException {
+        assertThat(Files.readAllLines(Path.of("src/main/resources/messages_en.properties")))
+                .filteredOn(MessageKeysTest::hasWrongApostrophe)
+                .isEmpty();
+    }
+
+    private static boolean hasWrongApostrophe(String line) {
+        return line.matches(".*\\{\\d.*") ? line.replace("''", "").contains("'") : line.contains("''");
+    }
+
     @Test
     void everyKeyOfATemplateIsDefined() throws IOException {
         assertDefined(foundIn("resources/templates", "#\\{\\s*([\\w.-]+)\\s*[(}]"));

@@ -67,9 +67,11 @@ public final class PreparedData {
                     .load()
                     .migrate();
             Files.writeString(data.resolve("postgresql/data/postgresql.conf"), SETTINGS, StandardOpenOption.APPEND);
-            // Lets DatabaseSnapshot connect as the superuser, whose password nobody knows.
             Path access = data.resolve("postgresql/data/pg_hba.conf");
-            Files.writeString(access, "host all postgres 127.0.0.1/32 trust\n" + Files.readString(access));
+            // PostgreSQL still checks the password, but the client need not hash it 4,096 times for each connection.
+            String rules = Files.readString(access).replace("scram-sha-256", "password");
+            // Lets DatabaseSnapshot connect as the superuser, whose password nobody knows.
+            Files.writeString(access, "host all postgres 127.0.0.1/32 trust\n" + rules);
             return data;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

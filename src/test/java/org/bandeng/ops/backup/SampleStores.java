@@ -21,6 +21,7 @@ import java.util.Map;
 import org.bandeng.BandengCommand;
 import org.bandeng.ops.Startup;
 import org.bandeng.support.FakeWeChat;
+import org.bandeng.support.PreparedData;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
@@ -41,12 +42,22 @@ public final class SampleStores implements AutoCloseable {
     public SampleStores() throws IOException {
         Files.createDirectories(dialogs());
         stores = Startup.openStores(List.of(
-                "--bandeng.data-dir=" + home.resolve("stores"),
+                "--bandeng.data-dir=" + PreparedData.directory(),
                 "--bandeng.dialogs.path=" + dialogs(),
                 "--bandeng.embedded.binaries=" + TestProgram.BINARIES,
                 "--server.port=0"));
         redisClient = RedisClient.create(redisUrl());
         redis = redisClient.connect().sync();
+        dropTables();
+    }
+
+    /** Emptying a prepared database is quicker than creating one. */
+    private void dropTables() {
+        try {
+            execute("drop schema public cascade; create schema public");
+        } catch (SQLException e) {
+            throw new IllegalStateException("The prepared tables could not be dropped", e);
+        }
     }
 
     public Path dialogs() {

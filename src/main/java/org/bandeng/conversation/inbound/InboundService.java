@@ -130,7 +130,9 @@ public class InboundService {
                         .map(advice -> unrecorded(advice + "\n" + text("danger-kept")))
                         .orElseGet(
                                 () -> heldUpdates.onlyReplies() ? unrecorded(text("held-slow")) : showTyping(message))))
-                .onErrorResume(problem -> spool(message, later, "system-slow"));
+                .onErrorResume(problem -> spool(message, later, "system-slow")
+                        // WeChat's time is nearly over, so the reply does not wait for the log.
+                        .doFinally(end -> log.warn("A slow message could not be deferred in the database", problem)));
     }
 
     /** Keeps the message on disk. If that fails too, the resident gets the notice {@code unkept}. */

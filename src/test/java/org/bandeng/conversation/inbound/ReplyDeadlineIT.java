@@ -42,8 +42,6 @@ class ReplyDeadlineIT {
             auntLi.says("你好");
             try (Connection somebody = program.openDatabase()) {
                 lockResident(somebody, auntLi);
-                // A collection of the tests' large heap could take longer than the time to spare, so it happens now.
-                System.gc();
 
                 long start = System.nanoTime();
                 HttpResponse<String> answer = auntLi.posts(auntLi.text("帮助", TestResident.nextMsgId()));

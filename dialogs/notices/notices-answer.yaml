@@ -55,5 +55,11 @@ alarm-english: "Get to safety and call now: 119 (fire), 120 (ambulance) or 110 (
 # 工作人员回过话以后，居民又说了话。第一句用 passed-to-staff；再来问，或者等了十分钟，用 still-with-staff。
 passed-to-staff: 收到，您这句话工作人员看得到。
 still-with-staff: 您的话都收到了，工作人员还没来得及回，看到后会在这里答复您。
+# 还在等人工的居民查进度。
+still-waiting: 您之前的留言还在等工作人员回复，看到后会在这里答复您。
 # 脚本什么都没说的时候。
 received: 收到了。还有别的事，直接告诉我就行。
+
+# 居民要找人工，上班时间等了一个小时还没有人回，告诉派单员。
+work-person-requested: 有居民要找人工，从 {time} 等到现在，还没有人回。请到收件箱里看“等待人工”。
+label-work-person-requested: 有居民在等人工，请到收件箱回复

@@ -23,6 +23,7 @@ english-passed-on-too: Our staff will read it too. In an emergency, call 119 (fi
 english-with-staff: Our staff can read this. In an emergency, do not wait for them, but call 119 (fire), 120 (ambulance) or 110 (police).
 english-passed-to-staff: Our staff can read this, and will answer here.
 english-still-with-staff: We have your messages. Our staff have not been able to answer yet.
+english-still-waiting: Your earlier message is still waiting for our staff. They will answer here.
 english-hand-back: This is the assistant again. Write any time you need us.
 english-voice-received: I cannot understand voice messages, so our staff will listen to it. Please also type it. In an emergency, call 119 (fire), 120 (ambulance) or 110 (police).
 

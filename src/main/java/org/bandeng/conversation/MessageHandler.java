@@ -36,6 +36,7 @@ public class MessageHandler {
     private final CommandExecutor executor;
     private final DialogRunner dialogs;
     private final StaffHandover handover;
+    private final WaitingResidents waiting;
     private final TicketSource tickets;
     private final FeatureHandlers features;
     private final SubscriptionEventHandler subscriptionEvents;
@@ -60,6 +61,7 @@ public class MessageHandler {
                         ? Mono.just(result)
                         : new QuestionLimit(dialogs).afterOtherMessage(result, context))
                 .map(result -> RepeatedQuestions.reword(result, context, List.of()))
+                .flatMap(result -> waiting.afterTurn(result, context))
                 .flatMap(result -> withCard(result, context))
                 .flatMap(result -> withoutSilence(result, context));
     }
@@ -90,6 +92,8 @@ public class MessageHandler {
                 .delayUntil(result -> storeLanguage(plan, context))
                 .delayUntil(result -> answerRepairer(plan, context))
                 .flatMap(result -> withForwarded(result, context))
+                .flatMap(result -> waiting.afterTurn(
+                        result, context.withUnderstood(context.understood().withEnglish(plan.english()))))
                 .flatMap(result -> handover.breakSilence(result, plan.situation(), context))
                 .flatMap(result -> videoWording.applyTo(result, context));
     }

@@ -14,6 +14,7 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.emergency.HelplineReplies;
 import org.bandeng.conversation.handler.CommandHandler;
 import org.bandeng.conversation.handler.CommandHandlers;
+import org.bandeng.conversation.history.StaffWaits;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.NotificationTexts;
@@ -38,6 +39,7 @@ public class StaffHandover implements CommandHandlers {
     private final DialogRunner dialogs;
     private final ResidentRepository residents;
     private final Transcript transcript;
+    private final StaffWaits waits;
     private final ConversationProperties properties;
     private final Clock clock;
 
@@ -49,12 +51,28 @@ public class StaffHandover implements CommandHandlers {
 
     /** Returns whether the bot leaves the answers to staff. After it has only passed words on, it goes on until they write. */
     Mono<Boolean> isWithStaff(MessageContext context) {
-        return hasLease(context) ? awaitsReader(context).map(waits -> !waits) : Mono.just(false);
+        return hasLease(context)
+                .flatMap(lease -> lease ? awaitsReader(context).map(unread -> !unread) : Mono.just(false));
     }
 
-    private boolean hasLease(MessageContext context) {
+    /** The lease runs from the handover, from the staff's last message, and from the last request for a person. */
+    private Mono<Boolean> hasLease(MessageContext context) {
         Instant since = context.resident().withStaffSince();
-        return since != null && !since.plus(properties.staffLease()).isBefore(Instant.now(clock));
+        Instant earliest = clock.instant().minus(properties.staffLease());
+        if (since == null || !since.isBefore(earliest)) {
+            return Mono.just(since != null);
+        }
+        return transcript
+                .staffWroteSince(context.sender(), earliest)
+                .filter(wrote -> wrote)
+                .switchIfEmpty(waitBefore(context)
+                        .mapNotNull(StaffWaits.Wait::requestedAt)
+                        .map(at -> !at.isBefore(earliest)))
+                .defaultIfEmpty(false);
+    }
+
+    private Mono<StaffWaits.Wait> waitBefore(MessageContext context) {
+        return waits.findBefore(context.sender(), context.messageId());
     }
 
     private Mono<Boolean> awaitsReader(MessageContext context) {
@@ -64,13 +82,19 @@ public class StaffHandover implements CommandHandlers {
                 : transcript.staffWroteSince(context.sender(), passedOn).map(wrote -> !wrote);
     }
 
-    /** Hands the conversation back to the bot if the staff's lease has expired. Words that were passed on keep waiting. */
+    /** Hands the conversation back if the staff's lease has expired. Whoever still waits stays in the queue, although the bot answers again. */
     Mono<Void> endExpiredLease(MessageContext context) {
-        return context.resident().isWithStaff() && !hasLease(context)
-                ? awaitsReader(context).flatMap(waits -> residents
-                        .handBack(context.sender())
-                        .then(waits ? Mono.defer(() -> residents.handOver(context.sender())) : Mono.empty()))
+        return context.resident().isWithStaff()
+                ? hasLease(context).flatMap(lease -> lease ? Mono.empty() : handBackUnlessWaiting(context))
                 : Mono.empty();
+    }
+
+    private Mono<Void> handBackUnlessWaiting(MessageContext context) {
+        return waitBefore(context)
+                .hasElement()
+                .filter(waiting -> !waiting)
+                .flatMap(answered -> residents.handBack(context.sender()))
+                .then();
     }
 
     public Mono<TurnResult> unlessStaff(MessageContext context, Supplier<Mono<TurnResult>> bot) {
@@ -96,7 +120,8 @@ public class StaffHandover implements CommandHandlers {
                 .filter(Objects::nonNull)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
-        return hasLease(context) ? transcript.staffWroteSince(context.sender(), since) : Mono.just(false);
+        return hasLease(context)
+                .flatMap(lease -> lease ? transcript.staffWroteSince(context.sender(), since) : Mono.just(false));
     }
 
     /** Answers a message that would get no reply, unless it is one of several in a row to staff. */

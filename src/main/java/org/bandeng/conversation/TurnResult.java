@@ -8,6 +8,7 @@ import org.bandeng.conversation.correction.StoredInterpretation;
 import org.bandeng.conversation.history.DialogTurn;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.conversation.state.StoredSubject;
+import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.ReplyComposer;
 import org.bandeng.dialog.ReplyPart;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,11 @@ public record TurnResult(
         boolean inStory = subject != null && !subject.story().isEmpty();
         return withParts((inStory ? composer.withoutTwoDays() : composer)
                 .compose(waits ? without(ReplyPart.Kind.LINKS).parts : parts));
+    }
+
+    /** Returns whether a script has carried out an action of this type. */
+    public boolean did(Class<? extends DialogAction> action) {
+        return turn != null && turn.actions().contains(action.getSimpleName());
     }
 
     public TurnResult without(ReplyPart.Kind kind) {

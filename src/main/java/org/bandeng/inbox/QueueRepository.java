@@ -14,6 +14,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.history.DangerQuestions;
+import org.bandeng.conversation.history.StaffWaits;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketVisibility;
@@ -50,13 +51,11 @@ public class QueueRepository {
             with_staff as (
                 select r.id, r.with_staff_since as began, (select id from handlers where id = reply.staff_id) as staff_id,
                     reply.id is null or next.created_at is not null as waits,
-                        coalesce(next.created_at, reply.created_at, r.with_staff_since) as since
+                        coalesce(next.created_at, reply.created_at, r.with_staff_since) as since, (select min(at) %s) as requested_at
                     from residents r
-                    left join lateral (select * from message where resident_id = r.id and author = 'staff' and media_id is null order by id desc limit 1) reply on reply.created_at >= r.with_staff_since
-                    left join lateral (select created_at from message where resident_id = r.id and id > reply.id and direction = 'in'
-                        and kind not in ('event', 'report', 'sealed') and content !~ '^(好的?|嗯|谢谢|多谢|收到|知道|辛苦|[您你了啦，。！ ])+$' order by resident_id, id limit 1) next on true
+                    %s
                     where r.with_staff_since is not null)
-                """;
+                """.formatted(StaffWaits.OPEN_REQUESTS, StaffWaits.REPLY_AND_NEXT);
 
     /** Selects the queue entry columns for each row of {@code page}. */
     private static final String ENTRIES = """
@@ -287,12 +286,16 @@ public class QueueRepository {
                 from conversations where ticket_id is null""", MAX_COUNT).next();
     }
 
-    /** Returns the latest 100 unaccepted emergencies, then the latest 100 waiting residents. */
+    /**
+     * Returns the latest 100 unaccepted emergencies, then the latest 100 waiting residents. A wait alerts anew when the resident asks for
+     * a person, and for further words that fit nothing, which may be a cry for help.
+     */
     public Flux<Alert> alerts(Reader reader) {
         return query(Alert.class, reader, """
                 (select number::text as id, true as emergency, '/inbox/tickets/' || number as path, number || ' ' || title as subject
                     from tickets where open and urgent and status in ('opened', 'dispatched') order by opened_at desc limit 100)
-                union all (select id || '@' || extract(epoch from since), false, coalesce(
+                union all (select id || '@' || extract(epoch from greatest(since, requested_at,
+                    (select max(created_at) from message where resident_id = w.id and ticket_id is null and interpretation like '%"unknown-words"%'))), false, coalesce(
                     (select '/inbox/tickets/' || number from tickets t where t.resident_id = w.id and open order by urgent desc, id desc limit 1), '/inbox/residents/' || id), ''
                     from with_staff w where waits order by since desc limit 100)""");
     }

@@ -8,6 +8,7 @@ import org.bandeng.community.MoveAwayService;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.history.StaffWaits;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.RatingParser;
 import org.bandeng.ticket.TicketNumber;
@@ -24,6 +25,7 @@ class ResidentActions {
 
     private final PhoneContacts contacts;
     private final ResidentRepository residents;
+    private final StaffWaits waits;
     private final MoveAwayService moves;
     private final SurveyService surveys;
 
@@ -37,11 +39,13 @@ class ResidentActions {
                         phone.isEmpty() ? known.phone() : phone));
     }
 
-    /** After words that were only passed on, a new request starts a lease and an alert of its own. */
-    Mono<Void> handOver(MessageContext context) {
-        Mono<Boolean> ended =
-                context.before().passedOnAt() == null ? Mono.empty() : residents.handBack(context.sender());
-        return ended.then(Mono.defer(() -> residents.handOver(context.sender())));
+    /** Calling the bot takes no unanswered words out of the queue. */
+    Mono<Void> handBack(MessageContext context) {
+        return waits.findBefore(context.sender(), context.messageId())
+                .hasElement()
+                .filter(waiting -> !waiting)
+                .flatMap(answered -> residents.handBack(context.sender()))
+                .then();
     }
 
     /** Stores the home address if the place is in the directory. */

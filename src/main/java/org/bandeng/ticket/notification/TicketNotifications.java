@@ -1,5 +1,6 @@
 package org.bandeng.ticket.notification;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,9 +17,11 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.history.StaffWaits;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.RatingParser;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.notification.AccountChannels;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
@@ -65,6 +68,7 @@ class TicketNotifications {
     private final TicketRepository tickets;
     private final SurveyService surveys;
     private final Transcript transcript;
+    private final StaffWaits waits;
     private final TicketFormatter formatter;
     private final TicketLinks links;
     private final PlaceRepository places;
@@ -83,7 +87,7 @@ class TicketNotifications {
                 .then(tellOfRenaming(change))
                 .then(
                         event.action() == TicketAction.RESOLVE
-                                ? Mono.defer(() -> handBackUnlessWaiting(ticket.resident()))
+                                ? Mono.defer(() -> handBackUnlessWaiting(ticket, event))
                                 : Mono.empty());
     }
 
@@ -120,15 +124,27 @@ class TicketNotifications {
     }
 
     /** Returns the conversation to the bot, unless the resident has another unanswered request for staff. */
-    private Mono<Void> handBackUnlessWaiting(ResidentId resident) {
-        return transcript
-                .unanswered(resident)
-                .filter(words -> dialogs.release().soundsLikeReport(words))
-                .hasElements()
-                .flatMap(reports -> reports ? Mono.just(true) : transcript.hasUnreadWords(resident))
-                .flatMap(waits -> waits
-                        ? Mono.<Void>empty()
-                        : residents.handBack(resident).then());
+    private Mono<Void> handBackUnlessWaiting(Ticket ticket, TicketEvent resolution) {
+        ResidentId resident = ticket.resident();
+        return Flux.concat(
+                        waits.find(resident).flatMap(wait -> outlasts(wait, resolution)),
+                        transcript.unanswered(resident).any(words -> dialogs.release()
+                                .soundsLikeReport(words)),
+                        transcript.hasUnreadWords(resident))
+                .collectList()
+                .filter(reasons -> !reasons.contains(true))
+                .flatMap(none -> residents.handBack(resident))
+                .then();
+    }
+
+    /** A repairer does not read the conversation, so their work answers only a low rating of the same ticket. */
+    private Mono<Boolean> outlasts(StaffWaits.Wait wait, TicketEvent resolution) {
+        if (wait.isRequest() || resolution.actor().kind() == Actor.Kind.STAFF) {
+            return Mono.just(wait.isRequest());
+        }
+        return tickets.history(resolution.ticket())
+                .filter(event -> event.action() == TicketAction.RATE)
+                .all(rating -> Duration.between(rating.at(), wait.since()).abs().compareTo(KnownTicket.ONE_TURN) > 0);
     }
 
     private Mono<Void> notifyReporters(Ticket ticket, TicketEvent event, String notice, Predicate<ResidentId> chosen) {

@@ -14,6 +14,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
+import org.bandeng.conversation.history.StaffWaits;
 import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
 import org.bandeng.data.UnitOfWork;
@@ -64,6 +65,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     private final Sql sql;
     private final TicketRepository tickets;
     private final ResidentRepository residents;
+    private final StaffWaits waits;
 
     /** Resolved lazily, because that service depends on this listener. */
     private final ObjectProvider<TicketService> ticketService;
@@ -285,7 +287,12 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                         returning s.ticket_id, latest.score, latest.answered_at""", resident, clock.instant().minus(CORRECTION_WINDOW), rated)
                 .flatMap(rating -> tickets.find(rating.ticketId)
                         .delayUntil(ticket -> rating.score <= low(ticket)
-                                ? residents.handBackIfHandedOverSince(resident, rating.answeredAt)
+                                ? waits.find(resident)
+                                        .filter(StaffWaits.Wait::isRequest)
+                                        .hasElement()
+                                        .flatMap(requested -> requested
+                                                ? Mono.empty()
+                                                : residents.handBackIfHandedOverSince(resident, rating.answeredAt))
                                 : Mono.empty()))
                 .flatMap(ticket -> ticket.status().isOpen() && !words.isBlank()
                         ? ticketService

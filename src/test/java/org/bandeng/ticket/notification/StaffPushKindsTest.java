@@ -21,7 +21,7 @@ class StaffPushKindsTest {
         "work-appointment-reminder"
     };
 
-    /** A new kind of push needs a case in StaffPushesIT, NewsForStaffIT, BlockedCarIT, LeaveIT, DangerQuestionIT or DeliveredKnowledgeIT. */
+    /** A new kind of push needs a case in StaffPushesIT, NewsForStaffIT, BlockedCarIT, LeaveIT, WaitsIT, DangerQuestionIT or DeliveredKnowledgeIT. */
     @Test
     void noKindOfPushIsLeftOut() {
         assertThat(NotificationFiles.names())
@@ -78,6 +78,7 @@ class StaffPushKindsTest {
                         "work-referral-answered",
                         "work-referral-done",
                         "work-danger-unanswered",
+                        "work-person-requested",
                         "work-voice");
     }
 }

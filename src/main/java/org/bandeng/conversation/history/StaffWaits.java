@@ -1,0 +1,59 @@
+package org.bandeng.conversation.history;
+
+import java.time.Instant;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ResidentId;
+import org.bandeng.data.Sql;
+import org.bandeng.data.UnitOfWork;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Mono;
+
+/** Reads who waits for an answer from staff. The queue uses the same SQL, so the bot and the inbox agree. */
+@Repository
+@RequiredArgsConstructor
+public class StaffWaits {
+
+    /**
+     * Joins a resident {@code r} with the staff's latest {@code reply} since the handover, and with the resident's {@code next} message
+     * that says more than thanks.
+     */
+    public static final String REPLY_AND_NEXT = """
+            left join lateral (select * from message where resident_id = r.id and author = 'staff' and media_id is null order by id desc limit 1) reply on reply.created_at >= r.with_staff_since
+            left join lateral (select id, created_at from message where resident_id = r.id and id > reply.id and direction = 'in'
+                and kind not in ('event', 'report', 'sealed') and content !~ '^(好的?|嗯|谢谢|多谢|收到|知道|辛苦|[您你了啦，。！ ])+$' order by resident_id, id limit 1) next on true
+            """;
+
+    /** Follows a select list, and finds the requests for a person that came after that reply. */
+    public static final String OPEN_REQUESTS = """
+            from dialog_turn where resident_id = r.id and 'HandOver' = any(actions)
+                and at >= coalesce(reply.created_at, r.with_staff_since)""";
+
+    private final Sql sql;
+
+    /**
+     * A wait for staff.
+     *
+     * @param requestedAt the latest unanswered request for a person; null if the words reached staff in another way
+     */
+    public record Wait(Instant since, @Nullable Instant requestedAt) {
+
+        public boolean isRequest() {
+            return requestedAt != null;
+        }
+    }
+
+    /** Returns empty unless the resident waits. */
+    public Mono<Wait> find(ResidentId resident) {
+        return findBefore(resident, 0);
+    }
+
+    /** Returns empty unless the resident was waiting before they sent this message. */
+    public Mono<Wait> findBefore(ResidentId resident, long messageId) {
+        return UnitOfWork.withoutFlush(
+                sql.queryFirst(Wait.class, """
+                select coalesce(next.created_at, r.with_staff_since) as since, (select max(at) %s) as requested_at
+                from resident r %s
+                where r.id = $1 and r.with_staff_since is not null and (reply.id is null or next.id <> $2)""".formatted(OPEN_REQUESTS, REPLY_AND_NEXT), resident, messageId));
+    }
+}

@@ -91,6 +91,9 @@ appointment-unchanged: |-
   您的话记到编号 {ticket.number}（{ticket.title}）了，对方看得到。
   原来约的{summary}我还没有动。
   要改，直接说新的时间；先不约了，回复“取消上门 {ticket.number}”。
+work-appointment-unchanged-reply: |-
+  原来约的{summary}我还没有动。
+  要改，直接说新的时间；先不约了，回复“取消上门 {ticket.number}”。
 appointment-confirm-change: 编号 {ticket.number}（{ticket.title}）原来约的是{summary}，改到{text}吗？是的话请回复“同意改时间”。
 appointment-which: |-
   您说的是哪一件？请在刚才那句话后面加上编号，再发一次：

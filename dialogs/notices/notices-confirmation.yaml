@@ -80,7 +80,7 @@ danger-no-home: 没有登记
 # 选好几件里的全部。
 all-words: 都撤/都撤了/都撤回/全撤/全撤了/全部撤回/全部/都是/全都是/都取消/全部取消/都不要了/都不用了/两个都撤/两个都是/两个都不用了/两个都取消/三个都撤/都好了/都解决了
 # 办单的人用自己的话说的，先问一句再办。
-work-ask: 编号 {ticket.number}（{ticket.title}）要{name}吗？您这句话会写在单上。要请回复“是”，不要请回复“不是”。
+work-ask: 编号 {ticket.number}（{ticket.title}）要{name}吗？您这句话会写在单上{note}。要请回复“是”，不要请回复“不是”。
 work-words: 要/办结
 work-denied: 好的，这一单不动。要记一句进展，回复“写进展”。
 work-unclear: 这句话我没拿准是要办什么。回复“我的任务”看手上的单；办好了回复“办结”，要记一句回复“写进展”。
@@ -91,3 +91,9 @@ work-action-hand-over: 转给别人
 work-action-wait-resident: 记成“等居民”
 work-action-wait-parts: 记成“等配件”
 work-action-wait-office: 记成“等别的单位”
+work-action-public: ，居民看得到
+
+# 同事随口说的话记成内部备注。“转给居民{number}”是固定的说法，在微信里能点，请不要改。
+noted-internally: 记在编号 {ticket.number}（{ticket.title}）上了，只有同事看得到。要让居民也看到这句话，回复“转给居民{number}”。
+note-passed-on: 这句话转给编号 {ticket.number}（{ticket.title}）的居民了。
+note-not-passed-on: 没有转成：没找到您记的那句话，或者这一单已经不在您手上。要给居民捎话，请说“告诉住户”加上要说的话。

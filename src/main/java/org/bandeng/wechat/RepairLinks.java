@@ -14,7 +14,7 @@ import org.bandeng.wechat.webhook.PassiveReply;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes the repairs under a receipt, the offer of 另一件事 and the answers to an invitation tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
+ * Makes the repairs under a receipt, the offers of 另一件事 and 转给居民, and the answers to an invitation tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
  *
  * <p>A tap arrives as a text with the link's id in {@code bizmsgmenuid}. WeChat does not document such links.
  */
@@ -29,6 +29,9 @@ public class RepairLinks {
 
     /** The lists whose first wording becomes a link wherever a text quotes it. */
     private static final List<String> QUOTED = List.of(Repair.OTHER_MATTER, "meeting-coming", "meeting-not-coming");
+
+    /** The link hides the number that tells a colleague's notes apart. */
+    private static final Pattern PASS_ON = Pattern.compile("(?<=回复“)(转给居民)([0-9]{4,9})-[0-9]{1,6}(?=”)");
 
     private final WeChatProperties properties;
     private final NoticeSource texts;
@@ -47,7 +50,9 @@ public class RepairLinks {
                 .flatMap(list -> texts.words(list).words().stream().limit(1))
                 .filter(words -> SAFE.matcher(words).matches() && text.contains("“" + words + "”"))
                 .toList();
-        if (quoted.isEmpty() && captions.stream().noneMatch(text::contains)) {
+        if (quoted.isEmpty()
+                && !PASS_ON.matcher(text).find()
+                && captions.stream().noneMatch(text::contains)) {
             return text;
         }
         String id = ticketIn(text);
@@ -62,6 +67,7 @@ public class RepairLinks {
                                             (rest, each) -> rest.replace(
                                                     "“" + each + "”", "“" + links(List.of(each), id) + "”"));
                 })
+                .map(line -> PASS_ON.matcher(line).replaceAll(link("$0", "$2", "$1")))
                 .collect(Collectors.joining("\n"));
         return linked.getBytes(StandardCharsets.UTF_8).length <= PassiveReply.MAX_BYTES ? linked : text;
     }
@@ -77,9 +83,10 @@ public class RepairLinks {
     }
 
     private static String links(List<String> words, String id) {
-        return words.stream()
-                .map(each -> "<a href=\"weixin://bizmsgmenu?msgmenucontent=%s&msgmenuid=%s\">%s</a>"
-                        .formatted(each, id, each))
-                .collect(Collectors.joining(Repair.SEPARATOR));
+        return words.stream().map(each -> link(each, id, each)).collect(Collectors.joining(Repair.SEPARATOR));
+    }
+
+    private static String link(String words, String id, String caption) {
+        return "<a href=\"weixin://bizmsgmenu?msgmenucontent=%s&msgmenuid=%s\">%s</a>".formatted(words, id, caption);
     }
 }

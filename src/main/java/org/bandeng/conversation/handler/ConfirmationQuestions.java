@@ -133,6 +133,8 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
         }
         if (asked.kind() == Confirmation.Kind.WORK) {
             values.put("name", texts.render("work-action-" + asked.detail(), Map.of()));
+            boolean internal = List.of("decline", "hand-over").contains(asked.detail());
+            values.put("note", internal ? "" : texts.render("work-action-public", Map.of()));
             return texts.part(ReplyPart.Kind.QUESTION, "work-ask", values);
         }
         return texts.part(ReplyPart.Kind.QUESTION, name + (again ? "-ask-again" : "-ask"), values);

@@ -34,6 +34,7 @@ public enum Rule implements Coded {
     ANGER(Scope.GUESSED_MATTER, ToneRules::new, ToneRules::anger),
     ERASURE(Scope.WORDS, WordingRules::new, WordingRules::erasure),
     UNKNOWN_JOB(Scope.GUESS, WordingRules::new, WordingRules::unknownJob),
+    COLLEAGUE_WORDS(Scope.ALL, WordingRules::new, WordingRules::colleagueWords),
     ONLY_ASKED(Scope.LEARNED, WordingRules::new, WordingRules::onlyAsked),
     QUESTIONS(Scope.WORDS, turn -> turn.withDecision(QuestionRule.apply(turn))),
     SHARPENED_ENQUIRY(Scope.LEARNED, WordingRules::new, WordingRules::sharpenedEnquiry),

@@ -19,7 +19,9 @@ import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Repair;
+import org.bandeng.interpreter.command.ToResident;
 import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.reading.ScheduleBuilder;
 
 /** The rules for messages that look like a report or an enquiry, and are something else. */
 record WordingRules(Turn turn, Situation situation, Clause said, Decision decision) {
@@ -68,6 +70,27 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                         .noneMatch(ticket -> ticket.number().equals(number)))
                 .map(number -> Decision.of(new GeneralCommand.Work("list", number, "", true)))
                 .orElse(decision);
+    }
+
+    /** Residents read a progress note, so no guess writes one. The handler of {@code tell-resident} decides who reads the words. */
+    Decision colleagueWords() {
+        if (turn.isExact() || !situation.sender().staff()) {
+            return decision;
+        }
+        String text = turn.message().text();
+        if (ToResident.wordsOf(text).isPresent()
+                && situation.tickets().stream().anyMatch(ticket -> ticket.isAssigned() && ticket.isOpen())
+                && !decision.has(EmergencyCommand.class, FollowUpCommand.Schedule.class)) {
+            String job = decision.each(GeneralCommand.Work.class)
+                    .map(GeneralCommand.Work::ticket)
+                    .findFirst()
+                    .orElse("");
+            return Decision.of(new GeneralCommand.Work(ScheduleBuilder.TELL_RESIDENT, job, text, true));
+        }
+        return decision.map(command ->
+                command instanceof GeneralCommand.Work work && work.action().equals("note")
+                        ? new GeneralCommand.Work(ScheduleBuilder.TELL_RESIDENT, work.ticket(), work.words(), true)
+                        : command);
     }
 
     Decision onlyAsked() {

@@ -2,6 +2,7 @@ package org.bandeng.ticket.chat;
 
 import java.time.Clock;
 import java.util.List;
+import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
@@ -13,7 +14,6 @@ import org.bandeng.interpreter.command.FollowUpCommand.Schedule;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.ticket.Actor;
-import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
@@ -38,7 +38,11 @@ class AppointmentHandlers implements CommandHandlers {
     /** A longer question about the time probably says more, so the assignee reads it too. */
     private static final int LONGEST_BARE_QUESTION = 16;
 
+    /** 明天下午三点半上门 says nothing but the time, and needs no note. */
+    private static final int LONGEST_BARE_TIME = 10;
+
     private final AppointmentService appointments;
+    private final ColleagueWords colleagueWords;
     private final AppointmentReplies replies;
     private final TicketRepository tickets;
     private final TicketService ticketService;
@@ -62,9 +66,39 @@ class AppointmentHandlers implements CommandHandlers {
                                         context.messageId(),
                                         ticket.id().value())
                                 : Mono.empty())
-                        .flatMap(actor -> step(command, ticket, actor)))
-                .onErrorReturn(MentionException.class, Notice.of("work-appointment-mention"))
-                .flatMap(reply -> dialogs.say(withoutQuestion(context), notifications.text(reply)));
+                        .flatMap(actor -> reply(command, ticket, actor, context)))
+                .onErrorResume(
+                        MentionException.class,
+                        mention -> Mono.just(notifications.text(Notice.of("work-appointment-mention"))))
+                .flatMap(reply -> dialogs.say(withoutQuestion(context), reply));
+    }
+
+    private Mono<String> reply(Schedule command, Ticket ticket, Actor actor, MessageContext context) {
+        String words = command.words()
+                .text()
+                .replaceFirst("^" + ticket.number() + "(?![0-9])", "")
+                .strip();
+        return (actor.staff() == null ? Mono.just(words) : colleagueWords.forResident(words, ticket, actor, context))
+                .singleOptional()
+                .flatMap(meant -> meant.isPresent()
+                        ? step(command, ticket, actor, meant.get()).map(notifications::text)
+                        : stepWithNote(command, ticket, actor, words));
+    }
+
+    /** The resident gets the time, but not what a colleague says beside it. */
+    private Mono<String> stepWithNote(Schedule command, Ticket ticket, Actor actor, String words) {
+        Mono<Notice> noted =
+                Mono.defer(() -> colleagueWords.note(words, ticket, actor)).map(ColleagueWords::receipt);
+        return step(command, ticket, actor, "")
+                .flatMap(reply -> {
+                    if (reply.name().equals(AppointmentReplies.UNCHANGED)) {
+                        return noted.map(receipt -> List.of(receipt, replies.unchangedByNote(ticket)));
+                    }
+                    return words.length() > LONGEST_BARE_TIME
+                            ? noted.map(receipt -> List.of(reply, receipt))
+                            : Mono.just(List.of(reply));
+                })
+                .map(lines -> lines.stream().map(notifications::text).collect(Collectors.joining("\n")));
     }
 
     /** As with every command of an assignee, the question of the one before is dropped. */
@@ -74,11 +108,7 @@ class AppointmentHandlers implements CommandHandlers {
                 : context.withoutSideQuestion();
     }
 
-    private Mono<Notice> step(Schedule command, Ticket ticket, Actor actor) {
-        String words = command.words()
-                .text()
-                .replaceFirst("^" + ticket.number() + "(?![0-9])", "")
-                .strip();
+    private Mono<Notice> step(Schedule command, Ticket ticket, Actor actor, String words) {
         Schedule.Period time = command.time();
         if (time != null) {
             return appointments
@@ -118,9 +148,12 @@ class AppointmentHandlers implements CommandHandlers {
     }
 
     private Mono<Void> passOn(Ticket ticket, Actor actor, String words) {
-        TicketCommand command = actor.staff() == null
-                ? TicketCommand.of(TicketAction.ADD, actor, words)
-                : TicketCommand.of(TicketAction.NOTE, actor, words).because(ChangeReason.MESSAGE);
-        return ticketService.change(ticket.number(), command).then();
+        if (words.isEmpty()) {
+            return Mono.empty();
+        }
+        return (actor.staff() == null
+                        ? ticketService.change(ticket.number(), TicketCommand.of(TicketAction.ADD, actor, words))
+                        : colleagueWords.send(words, ticket, actor))
+                .then();
     }
 }

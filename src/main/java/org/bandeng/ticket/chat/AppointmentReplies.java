@@ -26,6 +26,8 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class AppointmentReplies {
 
+    static final String UNCHANGED = "appointment-unchanged";
+
     private final StaffRepository staff;
     private final TicketViewers viewers;
     private final TicketFormatter formatter;
@@ -63,7 +65,12 @@ class AppointmentReplies {
 
     /** Says that the words were passed on, and how to change or cancel the time. */
     Notice unchanged(Ticket ticket) {
-        return notice("appointment-unchanged", ticket);
+        return notice(UNCHANGED, ticket);
+    }
+
+    /** The same after words that stayed internal. */
+    Notice unchangedByNote(Ticket ticket) {
+        return notice("work-appointment-unchanged-reply", ticket);
     }
 
     Notice confirmChange(Ticket ticket, Appointment proposed) {

@@ -12,6 +12,7 @@ import org.bandeng.community.LeaveRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.history.Attachments;
 import org.bandeng.dialog.AnswerPatterns;
@@ -19,7 +20,6 @@ import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
 import org.bandeng.ticket.Actor;
-import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.OnHold;
 import org.bandeng.ticket.PhotoMissingException;
@@ -53,6 +53,7 @@ class AssigneeCommands {
     private final Attachments attachments;
     private final TicketFormatter formatter;
     private final TicketViewers viewers;
+    private final ColleagueWords colleagueWords;
     private final Clock clock;
 
     /** Executes a command. The outcome reports success or failure and the ticket's state. */
@@ -90,11 +91,15 @@ class AssigneeCommands {
                         .map(seen -> outcome(seen, result, context)));
     }
 
-    /** The ticket after a command. {@code lacks} names the unmet precondition: photo, part, words, mention or away. */
-    private record Result(Ticket ticket, boolean done, String lacks) {
+    /** The ticket after a command. {@code lacks} names the unmet precondition: photo, part, words, mention or away. {@code internal} says that words were only noted. */
+    private record Result(Ticket ticket, boolean done, String lacks, boolean internal) {
 
         static Result refused(Ticket ticket, String lacks) {
-            return new Result(ticket, false, lacks);
+            return new Result(ticket, false, lacks, false);
+        }
+
+        static Result of(Ticket changed) {
+            return new Result(changed, true, "", false);
         }
     }
 
@@ -103,13 +108,23 @@ class AssigneeCommands {
         return Mono.just(ticket)
                 .filter(each -> each.allows(TicketAction.NOTE, who))
                 .flatMap(each -> attachPhotos(work, each, context))
-                .then(Mono.defer(() -> apply(work, ticket, who, context)))
-                .map(changed -> new Result(changed, true, ""))
+                .then(Mono.defer(() -> work.command().equals("tell-resident")
+                        ? sendOrNote(work.note(), ticket, who, context)
+                        : apply(work, ticket, who, context).map(Result::of)))
                 .onErrorReturn(IllegalTicketActionException.class, Result.refused(ticket, ""))
                 .onErrorReturn(PhotoMissingException.class, Result.refused(ticket, "photo"))
                 .onErrorReturn(TasksOpenException.class, Result.refused(ticket, "part"))
                 .onErrorReturn(MentionException.class, Result.refused(ticket, "mention"))
                 .defaultIfEmpty(Result.refused(ticket, ""));
+    }
+
+    private Mono<Result> sendOrNote(String words, Ticket ticket, Actor who, MessageContext context) {
+        return colleagueWords
+                .forResident(words, ticket, who, context)
+                .flatMap(meant -> colleagueWords.send(meant, ticket, who))
+                .map(Result::of)
+                .switchIfEmpty(Mono.defer(() -> colleagueWords.note(words, ticket, who))
+                        .map(noted -> new Result(noted, true, "", true)));
     }
 
     /** Returns why a command is not even tried; empty if it is. */
@@ -154,10 +169,7 @@ class AssigneeCommands {
             case "wait-parts" -> change(ticket, holdCommand(work, who, OnHold.Reason.PARTS, context));
             case "wait-office" -> change(ticket, holdCommand(work, who, OnHold.Reason.OFFICE, context));
             case "note" -> change(ticket, TicketCommand.of(TicketAction.NOTE, who, work.note()));
-            case "tell-resident" ->
-                change(
-                        ticket,
-                        TicketCommand.of(TicketAction.NOTE, who, work.note()).because(ChangeReason.MESSAGE));
+
             case "resolve" -> change(ticket, TicketCommand.fixed(who, work.note()));
             case "explain" -> change(ticket, TicketCommand.explained(who, noteText(work, context)));
             case "photo" -> ticket.allows(TicketAction.NOTE, who) ? Mono.just(ticket) : Mono.empty();
@@ -201,6 +213,10 @@ class AssigneeCommands {
                 formatter.scriptVariables(ticket, context.release().notices()));
         values.put("done", String.valueOf(result.done));
         values.put("lacks", result.lacks);
+        if (result.internal) {
+            values.put(DialogActionExecutor.UNCHANGED, ColleagueWords.NOTED);
+            values.put("number", ColleagueWords.referenceTo(result.ticket));
+        }
         return Input.Outcome.of(values);
     }
 }

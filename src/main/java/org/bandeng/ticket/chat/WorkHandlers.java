@@ -109,7 +109,7 @@ class WorkHandlers implements CommandHandlers {
                 ? StandardReasons.expand(
                         said, context.release().config(Routing.class).reasons())
                 : said;
-        return AnswerPatterns.isSentence(told) ? said : "";
+        return AnswerPatterns.isSentence(told) || command.equals("tell-resident") ? said : "";
     }
 
     /** Builds the event for a command with a ticket number. The role and the scope of an account also apply in WeChat. */

@@ -1,0 +1,145 @@
+package org.bandeng.ticket.chat;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.StaffMember;
+import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.command.ChatCommand;
+import org.bandeng.conversation.command.ChatFeature;
+import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.QuestionForms;
+import org.bandeng.interpreter.command.ToResident;
+import org.bandeng.notification.Notice;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.ChangeReason;
+import org.bandeng.ticket.Confidentiality;
+import org.bandeng.ticket.IllegalTicketActionException;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.notification.TicketViewers;
+import org.bandeng.ticket.staff.MentionException;
+import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+/** Keeps what a colleague says about a job as an internal note, unless it is meant for the resident. One tap passes a note on. */
+@Component
+@RequiredArgsConstructor
+class ColleagueWords implements ChatFeature {
+
+    static final String NOTED = "noted-internally";
+
+    private final StaffRepository staff;
+    private final TicketRepository tickets;
+    private final TicketService ticketService;
+    private final TicketViewers viewers;
+    private final Clock clock;
+
+    /** Returns the words as the resident gets them; empty if they are internal. */
+    Mono<String> forResident(String words, Ticket ticket, Actor author, MessageContext context) {
+        // The answer to 是谁家的狗 names a neighbour, so a confidential ticket always needs the tap.
+        boolean mayAnswer = !QuestionForms.isQuestion(words)
+                && !Confidentiality.of(context.release().scripts()).covers(ticket);
+        return Mono.justOrEmpty(ToResident.wordsOf(words))
+                .switchIfEmpty(Mono.just(words).filter(any -> mayAnswer).filterWhen(any -> isAsked(ticket, author)));
+    }
+
+    /** Whether the last that anybody has said or done on the ticket is the reporter's question to this assignee. */
+    private Mono<Boolean> isAsked(Ticket ticket, Actor assignee) {
+        return tickets.history(ticket)
+                .filter(event -> event.actor().kind() != Actor.Kind.SYSTEM)
+                .takeLast(1)
+                .any(last -> last.actor().kind() == Actor.Kind.RESIDENT
+                        && last.action() == TicketAction.ADD
+                        && Objects.equals(last.ticket().assignee(), assignee.staff())
+                        && last.at().plus(KnownTicket.ONE_CONVERSATION).isAfter(clock.instant())
+                        && QuestionForms.isQuestion(last.note())
+                        && !QuestionForms.isProtest(last.note()));
+    }
+
+    Mono<Ticket> send(String words, Ticket ticket, Actor author) {
+        return ticketService.change(
+                ticket.number(),
+                TicketCommand.of(TicketAction.NOTE, author, words).because(ChangeReason.MESSAGE));
+    }
+
+    Mono<Ticket> note(String words, Ticket ticket, Actor author) {
+        return ticketService.change(
+                ticket.number(),
+                TicketCommand.of(TicketAction.NOTE, author, words).inPrivate());
+    }
+
+    /** Names the note that a ticket has just got, so that a tap on an earlier receipt cannot send a later note. */
+    static String referenceTo(Ticket noted) {
+        return noted.number() + "-" + noted.version();
+    }
+
+    static Notice receipt(Ticket noted) {
+        return about(NOTED, noted).with("number", referenceTo(noted));
+    }
+
+    @Override
+    public List<ChatCommand> commands() {
+        return List.of(ChatCommand.exact(
+                "pass-note-on",
+                ChatCommand.Reader.matching("转给(?:居民|住户) ?((?:[0-9]{2,15}(?:-[0-9]{1,6})?)?)"),
+                (said, context) ->
+                        staff.findByResident(context.sender()).flatMap(member -> passOn(said.words(), member)),
+                ChatCommand.Flag.STAFF));
+    }
+
+    private Mono<Notice> passOn(String reference, StaffMember member) {
+        return findNote(reference, member)
+                .flatMap(note -> tickets.find(note.ticket().id()).flatMap(ticket -> viewers.actorOf(member, ticket)
+                        .flatMap(author -> wasSent(note)
+                                .flatMap(sent -> sent ? Mono.just(ticket) : send(note.note(), ticket, author)))
+                        .map(sent -> about("note-passed-on", sent))))
+                .onErrorComplete(IllegalTicketActionException.class)
+                .onErrorReturn(MentionException.class, Notice.of("work-appointment-mention"))
+                .defaultIfEmpty(Notice.of("note-not-passed-on"));
+    }
+
+    /** Without the whole reference, it is the note that the colleague has just written. */
+    private Mono<TicketEvent> findNote(String reference, StaffMember member) {
+        Flux<Ticket> jobs = reference.isEmpty()
+                ? tickets.assignedTo(member.id())
+                : Mono.justOrEmpty(TicketNumber.parse(reference.split("-", -1)[0]))
+                        .flatMapMany(tickets::byNumber);
+        Instant recently = clock.instant().minus(KnownTicket.ONE_TALK);
+        boolean whole = reference.contains("-");
+        return jobs.filter(job -> whole || job.updatedAt().isAfter(recently))
+                .collectList()
+                .flatMapIterable(all -> all)
+                .concatMap(tickets::history)
+                .filter(event -> event.action() == TicketAction.NOTE
+                        && event.isPrivate()
+                        && event.cause() == null
+                        && member.id().equals(event.actor().staff()))
+                .filter(note -> whole
+                        ? referenceTo(note.ticket()).equals(reference)
+                        : note.at().isAfter(recently))
+                .reduce(BinaryOperator.maxBy(Comparator.comparingLong(TicketEvent::id)));
+    }
+
+    private Mono<Boolean> wasSent(TicketEvent note) {
+        return tickets.history(note.ticket())
+                .any(later -> later.version() > note.version()
+                        && later.cause() == ChangeReason.MESSAGE
+                        && later.note().equals(note.note()));
+    }
+
+    private static Notice about(String name, Ticket ticket) {
+        return Notice.of(name).with("ticket.number", ticket.number()).with("ticket.title", ticket.title());
+    }
+}

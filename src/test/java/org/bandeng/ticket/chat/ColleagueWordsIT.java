@@ -1,0 +1,103 @@
+package org.bandeng.ticket.chat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.Stream;
+import org.bandeng.TownStories;
+import org.bandeng.support.Tags;
+import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketNumber;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A colleague's words reach the resident only if they were meant to. */
+@Tag(Tags.SLOW)
+class ColleagueWordsIT extends TownStories {
+
+    private static final String TAP = "5号楼1单元301我家厨房水龙头坏了";
+
+    private final TestResident auntLi = TestResident.of(program);
+    private TestResident assignee;
+    private TicketNumber job;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            5号楼1单元楼上的狗天天半夜叫 | 是502老王家的狗，别跟人说是我说的 | 老王
+            5号楼1单元301我家厨房水龙头坏了 | 去看了，是他自己拧坏的 | 拧坏
+            5号楼1单元301我家厨房水龙头坏了 | 明天下午三点上门，这家人不好说话 | 不好说话
+            """)
+    void freeWordsAreAnInternalNote(String report, String words, String secret) throws Exception {
+        accepted(report);
+
+        assertThat(assignee.says(words)).contains("只有同事看得到", "转给居民").doesNotContain("的居民了");
+
+        assertThat(page("/inbox/tickets/" + job).text()).contains(secret);
+        assertThat(toResident()).doesNotContain(secret);
+        assertThat(program.rows("select 1 from ticket_event where not private and note like '%" + secret + "%'"))
+                .isEmpty();
+    }
+
+    @Test
+    void aTapSendsItsOwnNoteOnce() {
+        accepted(TAP);
+        String tap = found(assignee.says("先临时接了一下，能用"), "msgmenucontent=([^&]+)");
+        assignee.says("去看了，是他自己拧坏的");
+        assertThat(convenor.says(tap)).contains("没有转成");
+
+        assertThat(assignee.taps(job.toString(), tap)).contains("转给编号 " + job);
+        assignee.taps(job.toString(), tap);
+
+        hears(auntLi, "先临时接了一下");
+        assertThat(program.rows("select 1 from ticket_event where cause = 'message'"))
+                .hasSize(1);
+        assertThat(toResident()).doesNotContain("拧坏");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"告诉住户先把总阀关了", "写进展 先把总阀关了", "让他先把总阀关了 / 转给居民"})
+    void aCommandReachesTheResident(String messages) {
+        accepted(TAP);
+
+        Stream.of(messages.split(" / ")).forEach(assignee::says);
+
+        assertThat(toResident()).contains("先把总阀关了").doesNotContain("告诉住户");
+    }
+
+    @Test
+    void onlyTheAnswerFollowsAQuestion() {
+        accepted(TAP);
+        auntLi.says("师傅，水龙头要我自己先买好吗");
+
+        assignee.says("不用买，我带一个过去");
+        assignee.says("去看了，是他自己拧坏的");
+
+        assertThat(toResident()).contains("我带一个").doesNotContain("拧坏");
+    }
+
+    @Test
+    void aQuestionAboutANeighbourNeedsTheTap() {
+        accepted("5号楼1单元楼上的狗天天半夜叫");
+        auntLi.says("是谁家的狗啊？");
+
+        assignee.says("是502老王家的狗，别跟人说是我说的");
+
+        assertThat(toResident()).doesNotContain("老王");
+    }
+
+    private void accepted(String report) {
+        job = auntLi.reports(report);
+        assignee = String.valueOf(ticket(job).assignee().value()).equals(staffId("赵师傅")) ? fitterZhao : stewardChen;
+        assertThat(assignee.says("接单 " + job)).contains("接单了");
+        hears(auntLi, job.toString());
+        aMomentPasses();
+    }
+
+    private String toResident() {
+        return program.rows("select content, facts::text from message where direction = 'out' and resident_id = "
+                        + idOf(auntLi))
+                .toString();
+    }
+}

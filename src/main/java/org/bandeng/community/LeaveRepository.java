@@ -39,6 +39,15 @@ public class LeaveRepository {
         return current.flatMap(leaves -> Mono.justOrEmpty(leaves.backOn(id, LocalDate.now(clock))));
     }
 
+    /** Asks the database, because another instance may have saved the leave a moment ago. */
+    public Mono<Boolean> isAwayUncached(StaffId id) {
+        return sql.queryFirst(
+                Boolean.class,
+                "select exists (select 1 from staff where id = $1 and away_until > $2)",
+                id,
+                clock.instant());
+    }
+
     /** Stores the day of return. Null ends the leave. */
     public Mono<Void> save(StaffId id, @Nullable LocalDate back) {
         Instant until = back == null ? null : back.atStartOfDay(clock.getZone()).toInstant();

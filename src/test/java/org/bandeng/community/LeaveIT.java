@@ -45,7 +45,7 @@ class LeaveIT extends StaffedOffice {
                 .contains("请假记下了", day(5), "编号 " + accepted, "正好在假里")
                 .doesNotContain("编号 " + offered);
 
-        assertThat(ticket(offered).assignee()).isEqualTo(feng.id());
+        await().untilAsserted(() -> assertThat(ticket(offered).assignee()).isEqualTo(feng.id()));
         assertThat(ticket(offered).proposal()).isNull();
         assertThat(ticket(accepted).assignee()).isEqualTo(zheng.id());
         assertThat(push(dispatcher, "郑师傅请假了")).contains(day(5), "编号 " + accepted, "正好在假里");
@@ -60,6 +60,29 @@ class LeaveIT extends StaffedOffice {
         push(dispatcher, "郑师傅销假了");
         assertThat(ticket(lamp("松风苑4号楼1单元")).assignee()).isEqualTo(zheng.id());
         assertThat(zheng.chat().says("销假")).contains("没有请假");
+    }
+
+    @Test
+    void manyOffersPassOnOnlyWhileTheLeaveLasts() throws Exception {
+        generate("栖霞苑", "buildings=26", "units=1");
+        Worker cao = worker("曹师傅", "电工", "栖霞苑", 1);
+        IntStream.rangeClosed(1, 26).forEach(building -> lamp("栖霞苑" + building + "号楼1单元"));
+        String held =
+                "select count(*) from ticket where assignee_id = " + cao.id().value();
+        program.pauseJobs();
+        try {
+            assertThat(cao.chat().says("我请假一天")).contains("请假记下了").doesNotContain("还在您手上");
+            cao.chat().says("销假");
+        } finally {
+            program.resumeJobs();
+        }
+        await().until(() ->
+                program.rows("select 1 from job where name = 'leave-offers'").isEmpty());
+        assertThat(program.value(held)).isEqualTo(26L);
+
+        cao.chat().says("我请假一天");
+
+        await().untilAsserted(() -> assertThat(program.value(held)).isEqualTo(0L));
     }
 
     @Test
@@ -137,7 +160,7 @@ class LeaveIT extends StaffedOffice {
 
             assertThat(first.chat().says("我请假三天")).contains("请假记下了");
 
-            assertThat(ticket(job).assignee()).isNull();
+            await().untilAsserted(() -> assertThat(ticket(job).assignee()).isNull());
             other.commit();
         }
     }
@@ -248,7 +271,7 @@ class LeaveIT extends StaffedOffice {
         assertThat(onPhone(phonePage(qian, offered), "away", Map.of("back", iso(3)))
                         .text())
                 .contains("请假记下了");
-        assertThat(ticket(offered).assignee()).isNull();
+        await().untilAsserted(() -> assertThat(ticket(offered).assignee()).isNull());
 
         assertThat(onPhone(page, "back", Map.of()).text()).contains("销假了");
         assertThat(backOn(qian)).isNull();

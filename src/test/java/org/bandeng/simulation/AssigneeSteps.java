@@ -1,6 +1,7 @@
 package org.bandeng.simulation;
 
 import java.net.URI;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
@@ -86,8 +87,10 @@ final class AssigneeSteps {
                 .plusDays(Long.parseLong(move.value()))
                 .atStartOfDay();
         move.town().grantsLeave(move.actor(), back);
-        return !move.says("请假 %d月%d日".formatted(back.getMonthValue(), back.getDayOfMonth()))
-                .isEmpty();
+        String answer = move.says("请假 %d月%d日".formatted(back.getMonthValue(), back.getDayOfMonth()));
+        // A job passes the offers on within seconds.
+        move.town().passes(Duration.ZERO);
+        return !answer.isEmpty();
     }
 
     private static StepKind own(String name, int weight, Predicate<TicketState> suits, String event) {

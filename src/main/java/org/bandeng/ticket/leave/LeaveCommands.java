@@ -95,7 +95,8 @@ class LeaveCommands implements ChatFeature {
 
     private Mono<Notice> start(StaffMember member, LocalDate back) {
         return leaves.start(member, back, member.id())
-                .thenMany(Mono.defer(() -> leaves.jobsOf(member.id(), back).collectList()))
+                .thenMany(Mono.defer(
+                        () -> leaves.acceptedJobsOf(member.id(), back).collectList()))
                 .next()
                 .map(jobs -> leaves.about(jobs.isEmpty() ? "away-started" : "away-started-jobs", back, jobs));
     }

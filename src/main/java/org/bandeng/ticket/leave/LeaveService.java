@@ -3,12 +3,17 @@ package org.bandeng.ticket.leave;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.ChineseDates;
+import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.LeaveRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.data.JobHandler;
+import org.bandeng.data.JobScheduler;
 import org.bandeng.data.ValidationException;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
@@ -27,7 +32,7 @@ import reactor.core.publisher.Mono;
 /** Starts and ends a leave. Accepted jobs stay with their assignee, because only a dispatcher knows which of them can wait. */
 @Service
 @RequiredArgsConstructor
-public class LeaveService {
+public class LeaveService implements JobHandler {
 
     /** Enough for maternity leave. A later day is more likely a date that has just passed. */
     public static final int LONGEST_DAYS = 200;
@@ -35,7 +40,14 @@ public class LeaveService {
     /** More lines would not fit into one message. */
     private static final int MOST_LINES = 10;
 
+    private static final String JOB = "leave-offers";
+
+    /** One transaction locks the reporters of so many tickets, and other jobs wait for it. */
+    private static final int OFFERS_AT_ONCE = 25;
+
     private final LeaveRepository leaves;
+    private final JobScheduler scheduler;
+    private final ChangeFeed live;
     private final StaffRepository staff;
     private final TicketRepository tickets;
     private final TicketService ticketService;
@@ -58,10 +70,11 @@ public class LeaveService {
     }
 
     /**
-     * Starts a leave now, or moves its end. Passes on the offers that the member has not accepted.
+     * Starts a leave now, or moves its end. The offers that the member has not accepted pass on: emergencies at once, and the
+     * others in the background, because there may be too many for one turn.
      *
      * @param by who enters it, and is therefore not notified
-     * @return the tickets that were passed on; fails with a {@link ValidationException} unless it {@link #allows} the day
+     * @return the emergencies that were passed on; fails with a {@link ValidationException} unless it {@link #allows} the day
      */
     public Mono<List<Ticket>> start(StaffMember member, LocalDate back, StaffId by) {
         if (!allows(back)) {
@@ -71,11 +84,40 @@ public class LeaveService {
                 .filter(back::equals)
                 .hasElement()
                 .flatMap(known -> leaves.save(member.id(), back)
+                        .then(scheduler.schedule(JOB, member.id().value(), clock.instant()))
                         .thenMany(ticketService.reassignAllOf(
-                                member.id(), ticket -> ticket.allows(TicketAction.ACCEPT), ChangeReason.AWAY))
+                                member.id(), ticket -> isOffer(ticket) && ticket.urgent(), ChangeReason.AWAY))
                         .collectList()
                         .delayUntil(passed -> known ? Mono.empty() : announce(member, back, by)))
                 .as(transaction::transactional);
+    }
+
+    @Override
+    public Map<String, LongFunction<Mono<Void>>> jobs() {
+        return Map.of(JOB, member -> passOffersOn(new StaffId(member)));
+    }
+
+    /** Offers stay with a member who is back by now. */
+    private Mono<Void> passOffersOn(StaffId member) {
+        return leaves.isAwayUncached(member)
+                .filter(away -> away)
+                .flatMapMany(away -> tickets.assignedTo(member))
+                .filter(LeaveService::isOffer)
+                .map(Ticket::id)
+                .collectList()
+                .filter(offers -> !offers.isEmpty())
+                .delayUntil(offers -> offers.size() > OFFERS_AT_ONCE
+                        ? scheduler.schedule(JOB, member.value(), clock.instant())
+                        : Mono.empty())
+                .map(offers -> offers.stream().limit(OFFERS_AT_ONCE).toList())
+                .flatMapMany(batch -> ticketService.reassignAllOf(
+                        member, ticket -> isOffer(ticket) && batch.contains(ticket.id()), ChangeReason.AWAY))
+                .concatMap(passed -> live.publish(passed.resident()))
+                .then();
+    }
+
+    private static boolean isOffer(Ticket ticket) {
+        return ticket.allows(TicketAction.ACCEPT);
     }
 
     /** Ends a leave early. Returns false if the member is not away. */
@@ -96,6 +138,11 @@ public class LeaveService {
                 .sort((one, other) -> Boolean.compare(one.visit.isEmpty(), other.visit.isEmpty()));
     }
 
+    /** Returns those that stay with the member. */
+    Flux<Job> acceptedJobsOf(StaffId member, LocalDate back) {
+        return jobsOf(member, back).filter(job -> !isOffer(job.ticket));
+    }
+
     private String visitBefore(LocalDate back, Ticket ticket) {
         Appointment visit = ticket.appointment() == null && ticket.proposal() != null
                 ? ticket.proposal().time()
@@ -108,7 +155,7 @@ public class LeaveService {
     }
 
     private Mono<Void> announce(StaffMember member, LocalDate back, StaffId by) {
-        return jobsOf(member.id(), back)
+        return acceptedJobsOf(member.id(), back)
                 .collectList()
                 .flatMapMany(jobs -> dispatchers(member, by).concatMap(dispatcher -> viewers.visibilityOf(dispatcher)
                         .map(visibility -> jobs.stream()

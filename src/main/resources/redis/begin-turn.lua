@@ -1,8 +1,9 @@
 -- Acquires the resident's lock for one message, unless the message is already handled or must wait.
--- KEYS: 1 cached reply, 2 lock, 3 queue, 4 heartbeats, 5 state, 6 last turn (all of one resident)
+-- KEYS: 1 cached reply, 2 lock, 3 queue, 4 heartbeats, 5 state, 6 last turn, 7 kept messages (all of one resident)
 -- ARGV: 1 message key, 2 lease id, 3 lease in ms, 4 timeout in ms for a waiter that stops polling,
---       5 rate window in ms
--- Returns: {'done', reply} | {'wait'} | {'begun', fencing token, state, number of turns in the rate window}
+--       5 rate window in ms, 6 the earliest arrival in ms of a kept message that still counts
+-- Returns: {'done', reply} | {'wait'} | {'begun', fencing token, state, number of turns in the rate window,
+--          then the keys of the kept messages that arrived before this one}
 local reply, holder, state, last = unpack(redis.call('MGET', KEYS[1], KEYS[2], KEYS[5], KEYS[6]))
 if reply then
   redis.call('ZREM', KEYS[3], ARGV[1])
@@ -53,4 +54,15 @@ if millis >= tonumber(window) then
 end
 pace = string.format('%d', pace + 1)
 redis.call('SET', KEYS[6], fence .. ' ' .. window .. ' ' .. pace, 'PX', '86400000')
-return {'begun', fence, state or '', pace}
+
+local begun = {'begun', fence, state or '', pace}
+if redis.call('EXISTS', KEYS[7]) == 1 then
+  local arrived = redis.call('ZSCORE', KEYS[7], ARGV[1]) or '+inf'
+  for _, kept in ipairs(redis.call('ZRANGEBYSCORE', KEYS[7], ARGV[6], arrived)) do
+    if kept == ARGV[1] then
+      break
+    end
+    table.insert(begun, kept)
+  end
+end
+return begun

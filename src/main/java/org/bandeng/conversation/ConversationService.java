@@ -2,12 +2,14 @@ package org.bandeng.conversation;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageIntake.Taken;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.inbound.TurnAdmission;
 import org.bandeng.conversation.reply.HeldUpdates;
 import org.bandeng.conversation.reply.Reply;
+import org.bandeng.conversation.state.ConversationLock;
 import org.bandeng.conversation.state.LockedConversation;
 import org.bandeng.conversation.state.LockedConversations;
 import org.bandeng.conversation.state.StoredConversation;
@@ -37,19 +39,23 @@ public class ConversationService {
 
     /** Processes a message while its sender is locked. It needs only PostgreSQL, and fails if the message could not be stored. */
     public Mono<Reply> process(InboundMessage received) {
-        return process(received, List.of());
+        return process(received, List.of(), turn -> Mono.empty());
     }
 
-    /** Processes a message behind which others of its sender are known to wait. */
-    public Mono<Reply> process(InboundMessage received, List<InboundMessage> behind) {
+    /** Processes a message behind which others of its sender are known to wait. The {@code guard} can refuse its turn by failing. */
+    public Mono<Reply> process(
+            InboundMessage received,
+            List<InboundMessage> behind,
+            Function<ConversationLock.Acquired, Mono<Void>> guard) {
         return Mono.defer(() -> {
             InboundMessage message = heldUpdates.recognizeRequest(received);
             Duration waiting = intake.timeLimit(message).plus(planner.timeLimit());
             return recordings.track(
                     message,
-                    laterTexts -> conversations.inTurn(message, waiting, conversation -> intake.take(
-                                    message, conversation.turn(), laterTexts.startWith(behind))
-                            .flatMap(taken -> new Turn(taken, conversation).run())));
+                    laterTexts ->
+                            conversations.inTurn(message, waiting, conversation -> guard.apply(conversation.turn())
+                                    .then(intake.take(message, conversation.turn(), laterTexts.startWith(behind)))
+                                    .flatMap(taken -> new Turn(taken, conversation).run())));
         });
     }
 

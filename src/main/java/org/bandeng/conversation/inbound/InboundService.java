@@ -33,6 +33,7 @@ public class InboundService {
     private final Outbox outbox;
     private final OutboxRelay relay;
     private final HeldUpdates heldUpdates;
+    private final MessageOrder order;
 
     /**
      * Processes a message. Processing starts with the first subscription and continues if the subscriber cancels. A reply that
@@ -40,7 +41,8 @@ public class InboundService {
      *
      * @return the reply to the call; {@link Reply#NONE} if there is none or it is not ready
      */
-    public Mono<Reply> receive(InboundMessage message, Duration replyTimeout, DeferredProcessing later) {
+    public Mono<Reply> receive(InboundMessage message, Duration replyTimeout, DeferredProcessing keeper) {
+        DeferredProcessing later = order.announcing(message, keeper);
         // The other half of the time is for the turn.
         return admission
                 .enter(message, replyTimeout.dividedBy(2), () -> outageAlarm.isEmergency(message))
@@ -60,12 +62,15 @@ public class InboundService {
         // Whichever comes first answers the call: the result or the timeout.
         AtomicBoolean answered = new AtomicBoolean();
         Mono<Reply> work = admission
-                .inPlace(process(message, List.of()))
+                .inPlace(process(message, List.of(), /* resumed= */ false))
                 .flatMap(reply -> answered.compareAndSet(false, true)
                         ? Mono.just(reply)
                         : push(reply, message).then(later.markProcessed()).thenReturn(reply))
                 .onErrorResume(problem -> {
-                    log.error("A message could not be processed and is kept for another attempt", problem);
+                    admission.postpone(message);
+                    if (isFailure(problem)) {
+                        log.error("A message could not be processed and is kept for another attempt", problem);
+                    }
                     return answered.compareAndSet(false, true)
                             ? spool(message, later, "not-saved")
                             : later.spool()
@@ -87,17 +92,22 @@ public class InboundService {
 
     /** Resumes a message. A recording gives way to an emergency among its sender's messages that are kept {@code behind} it. */
     public Mono<Void> resume(InboundMessage message, List<InboundMessage> behind) {
-        return Mono.defer(() -> process(message, behind))
+        return Mono.defer(() -> process(message, behind, /* resumed= */ true))
                 .flatMap(reply -> push(reply, message))
                 .doOnSuccess(done -> admission.caughtUp(message));
     }
 
-    private Mono<Reply> process(InboundMessage message, List<InboundMessage> behind) {
+    /** Returns false for a message that only has to wait for an earlier one. */
+    public static boolean isFailure(Throwable problem) {
+        return !(problem instanceof MessageOrder.EarlierMessageException);
+    }
+
+    private Mono<Reply> process(InboundMessage message, List<InboundMessage> behind, boolean resumed) {
         return conversation
-                .process(message, behind)
+                .process(message, behind, turn -> order.check(message, turn, resumed))
                 .timed()
                 .doOnNext(reply -> metrics.recordSuccess(reply.elapsedSinceSubscription()))
-                .doOnError(problem -> metrics.recordFailure())
+                .doOnError(InboundService::isFailure, problem -> metrics.recordFailure())
                 .map(Timed::get);
     }
 
@@ -137,8 +147,7 @@ public class InboundService {
 
     /** Keeps the message on disk. If that fails too, the resident gets the notice {@code unkept}. */
     private Mono<Reply> spool(InboundMessage message, DeferredProcessing later, String unkept) {
-        // Nothing will resume a message that the disk has refused, so the sender's next one must not wait for it.
-        Mono<Void> written = later.spool().doOnError(problem -> admission.caughtUp(message));
+        Mono<Void> written = later.spool();
         if (message.interaction() == MessagingWindow.NONE) {
             // Nobody waits for an answer. If the disk fails too, the error makes WeChat repeat the event.
             return written.thenReturn(Reply.NONE);

@@ -3,6 +3,7 @@ package org.bandeng.conversation.inbound;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -69,11 +70,13 @@ public class TurnAdmission implements InboundLoad {
             .expireAfterWrite(Duration.ofMinutes(30))
             .build();
 
-    /** The key of each sender's latest postponed message. Their next one must not overtake it. */
-    private final Cache<OpenId, String> postponed = Caffeine.newBuilder()
+    /** Each sender's latest postponed message. Their next one must not overtake it. */
+    private final Cache<OpenId, Postponed> postponed = Caffeine.newBuilder()
             .maximumSize(MAX_SENDERS)
             .expireAfterWrite(Duration.ofHours(12))
             .build();
+
+    private record Postponed(String key, Instant sentAt) {}
 
     private record Waiter(InboundMessage message, Sinks.One<Boolean> admitted) {}
 
@@ -100,7 +103,7 @@ public class TurnAdmission implements InboundLoad {
     Mono<Boolean> enter(InboundMessage message, Duration patience, BooleanSupplier isEmergency) {
         return Mono.defer(() -> {
             Waiter waiter = new Waiter(message, Sinks.one());
-            boolean isPostponed = postponed.getIfPresent(message.openId()) != null;
+            boolean isPostponed = hasPostponed(message.openId());
             boolean waits;
             synchronized (waiting) {
                 if ((turns.get() < MAX_TURNS && !isPostponed) || isInDanger(message.openId())) {
@@ -111,7 +114,7 @@ public class TurnAdmission implements InboundLoad {
                 if (waits) {
                     waiting.add(waiter);
                 } else if (!isPostponed) {
-                    postponed.put(message.openId(), message.key());
+                    postpone(message);
                 }
             }
             Mono<Boolean> urgent = Mono.fromSupplier(() -> overtakes(message, isEmergency))
@@ -172,7 +175,7 @@ public class TurnAdmission implements InboundLoad {
             turns.incrementAndGet();
             caughtUp(message);
         } else {
-            postponed.put(message.openId(), message.key());
+            postpone(message);
         }
     }
 
@@ -189,7 +192,7 @@ public class TurnAdmission implements InboundLoad {
                 turns.addAndGet(ofSender.size());
             } else {
                 overloaded = true;
-                postponed.put(waiter.message.openId(), waiter.message.key());
+                postpone(waiter.message);
             }
         }
         ofSender.forEach(each -> each.admitted.tryEmitValue(admitted));
@@ -234,7 +237,23 @@ public class TurnAdmission implements InboundLoad {
         return turns.get() >= MAX_TURNS;
     }
 
+    boolean hasPostponed(OpenId sender) {
+        return postponed.getIfPresent(sender) != null;
+    }
+
+    /** A turn may fail after a later message of its sender was postponed. That one is still the last to be taken up. */
+    void postpone(InboundMessage message) {
+        postponed
+                .asMap()
+                .merge(
+                        message.openId(),
+                        new Postponed(message.key(), message.sentAt()),
+                        (known, next) -> next.sentAt.isBefore(known.sentAt) ? known : next);
+    }
+
     void caughtUp(InboundMessage message) {
-        postponed.asMap().remove(message.openId(), message.key());
+        postponed
+                .asMap()
+                .computeIfPresent(message.openId(), (sender, last) -> last.key.equals(message.key()) ? null : last);
     }
 }

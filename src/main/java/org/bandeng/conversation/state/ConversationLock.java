@@ -1,6 +1,8 @@
 package org.bandeng.conversation.state;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import lombok.With;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.ResidentId;
@@ -32,6 +34,9 @@ public interface ConversationLock {
     /** Releases the lock without storing anything. The message may be delivered again. */
     Mono<Void> release(Acquired turn);
 
+    /** Lets every instance know that a message is kept for later. */
+    Mono<Void> markKept(OpenId openId, String messageKey, Instant arrivedAt);
+
     /** The result of {@link #acquire}. */
     sealed interface Turn {}
 
@@ -42,6 +47,7 @@ public interface ConversationLock {
      * @param lease proves ownership of the lock
      * @param pace the resident's number of turns within about 20 seconds, including this one
      * @param waited whether an earlier turn held the lock when the message arrived
+     * @param keptBefore the keys of earlier messages that were kept lately; they may have been processed since
      */
     record Acquired(
             OpenId openId,
@@ -50,7 +56,8 @@ public interface ConversationLock {
             String lease,
             StoredConversation state,
             int pace,
-            @With boolean waited)
+            @With boolean waited,
+            List<String> keptBefore)
             implements Turn {}
 
     /** The message has already been processed. */

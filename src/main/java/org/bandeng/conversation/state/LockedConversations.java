@@ -1,6 +1,7 @@
 package org.bandeng.conversation.state;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -150,7 +151,8 @@ public class LockedConversations {
                     "",
                     StoredConversation.EMPTY,
                     0,
-                    false);
+                    false,
+                    List.of());
         }
 
         @Override

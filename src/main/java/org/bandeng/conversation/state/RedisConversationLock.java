@@ -1,6 +1,8 @@
 package org.bandeng.conversation.state;
 
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import lombok.extern.slf4j.Slf4j;
@@ -39,6 +41,10 @@ class RedisConversationLock implements ConversationLock {
     /** WeChat redelivers within 15 s ("接收普通消息", reported practice). PostgreSQL recognizes later duplicates. */
     private static final Duration REPLY_TTL = Duration.ofMinutes(1);
 
+    /** A message on the disk of an instance that is gone must not silence its sender for ever. */
+    private static final Duration KEPT_TTL = Duration.ofMinutes(10);
+
+    private static final RedisScript<?> MARK_KEPT = RedisScripts.read("mark-kept");
     private static final RedisScript<?> BEGIN = RedisScripts.read("begin-turn");
     private static final RedisScript<?> END = RedisScripts.read("end-turn");
     private static final RedisScript<?> RENEW = RedisScripts.read("keep-turn");
@@ -47,12 +53,15 @@ class RedisConversationLock implements ConversationLock {
     private final RedisScripts scripts;
     private final JsonMapper json;
     private final Duration stateTtl;
+    private final Clock clock;
 
     RedisConversationLock(
             ReactiveStringRedisTemplate redis,
             RedisScripts scripts,
             JsonMapper json,
-            ConversationProperties properties) {
+            ConversationProperties properties,
+            Clock clock) {
+        this.clock = clock;
         this.redis = redis;
         this.scripts = scripts;
         this.json = json;
@@ -63,18 +72,32 @@ class RedisConversationLock implements ConversationLock {
     public Mono<Turn> acquire(OpenId openId, String messageKey) {
         Keys keys = new Keys(openId);
         String lease = UUID.randomUUID().toString();
-        List<String> names =
-                List.of(keys.reply(messageKey), keys.lock(), keys.queue(), keys.beats(), keys.state(), keys.lastTurn());
+        List<String> names = List.of(
+                keys.reply(messageKey),
+                keys.lock(),
+                keys.queue(),
+                keys.beats(),
+                keys.state(),
+                keys.lastTurn(),
+                keys.kept());
         List<String> arguments = List.of(
                 messageKey,
                 lease,
                 String.valueOf(LEASE.toMillis()),
                 String.valueOf(WAITER_TIMEOUT.toMillis()),
-                String.valueOf(RATE_WINDOW.toMillis()));
+                String.valueOf(RATE_WINDOW.toMillis()),
+                String.valueOf(clock.millis() - KEPT_TTL.toMillis()));
         return retryUntilAcquired(scripts.runForStrings(BEGIN, names, arguments)
                         .mapNotNull(answer -> turn(answer, openId, messageKey, lease)))
                 .doOnError(problem -> releaseLater(new Acquired(
-                        openId, messageKey, 0, lease + "|" + messageKey, StoredConversation.EMPTY, 0, false)));
+                        openId,
+                        messageKey,
+                        0,
+                        lease + "|" + messageKey,
+                        StoredConversation.EMPTY,
+                        0,
+                        false,
+                        List.of())));
     }
 
     /** A stalled Redis runs the abandoned script when it goes on. The release behind it spares the next message a lease's wait. */
@@ -101,7 +124,8 @@ class RedisConversationLock implements ConversationLock {
                         lease + "|" + messageKey,
                         state(answer.get(2)),
                         Integer.parseInt(answer.get(3)),
-                        false);
+                        false,
+                        answer.subList(4, answer.size()));
             default -> null;
         };
     }
@@ -154,6 +178,18 @@ class RedisConversationLock implements ConversationLock {
         return commit(turn, "", "", "");
     }
 
+    @Override
+    public Mono<Void> markKept(OpenId openId, String messageKey, Instant arrivedAt) {
+        return scripts.runForBoolean(
+                        MARK_KEPT,
+                        List.of(new Keys(openId).kept()),
+                        List.of(
+                                messageKey,
+                                String.valueOf(arrivedAt.toEpochMilli()),
+                                String.valueOf(KEPT_TTL.toMillis())))
+                .then();
+    }
+
     private Mono<Void> commit(Acquired turn, String state, String reply, String change) {
         Keys keys = new Keys(turn.openId());
         return scripts.runForBoolean(
@@ -189,6 +225,10 @@ class RedisConversationLock implements ConversationLock {
 
         String state() {
             return name("state");
+        }
+
+        String kept() {
+            return name("kept");
         }
 
         String lastTurn() {

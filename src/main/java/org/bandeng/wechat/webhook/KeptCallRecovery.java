@@ -81,6 +81,7 @@ class KeptCallRecovery {
     private Mono<List<List<Kept>>> bySender(Flux<DeferredMessages.DeferredCall> calls) {
         return calls.publishOn(Schedulers.boundedElastic())
                 .concatMap(this::parseKept)
+                .sort(Comparator.comparing(kept -> kept.message.sentAt()))
                 .collect(Collectors.groupingBy(kept -> kept.message.openId(), LinkedHashMap::new, Collectors.toList()))
                 .flatMapIterable(Map::values)
                 .collectSortedList(
@@ -99,10 +100,10 @@ class KeptCallRecovery {
                 .flatMap(
                         ofSender -> Flux.fromIterable(ofSender)
                                 .concatMap(kept -> reprocess(kept, ofSender))
-                                .onErrorResume(problem -> {
-                                    log.warn("A kept message failed again and stays kept", problem);
-                                    return Mono.empty();
-                                })
+                                .doOnError(
+                                        InboundService::isFailure,
+                                        problem -> log.warn("A kept message failed again and stays kept", problem))
+                                .onErrorComplete()
                                 .then(Mono.just(ofSender)),
                         SENDERS_AT_ONCE)
                 .count()
@@ -132,9 +133,11 @@ class KeptCallRecovery {
                 .filter(later -> later.content() instanceof InboundMessage.Content.Text)
                 .toList();
         return inbound.resume(kept.message, behind)
-                .onErrorResume(problem -> failures.merge(kept.key, 1, Integer::sum) < MAX_ATTEMPTS
-                        ? Mono.error(problem)
-                        : inbound.giveUp(kept.message))
+                .onErrorResume(
+                        InboundService::isFailure,
+                        problem -> failures.merge(kept.key, 1, Integer::sum) < MAX_ATTEMPTS
+                                ? Mono.error(problem)
+                                : inbound.giveUp(kept.message))
                 .then(Mono.fromRunnable(() -> failures.remove(kept.key)))
                 .then(deferredMessages.delete(kept.key));
     }

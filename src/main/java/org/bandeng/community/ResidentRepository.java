@@ -117,7 +117,12 @@ public class ResidentRepository {
 
     /** Hands the conversation over to staff. */
     public Mono<Void> handOver(ResidentId id) {
-        return sql.write(HAND_OVER, new Handover(id, clock.instant()));
+        return handOver(id, clock.instant());
+    }
+
+    /** Hands over a conversation that has been waiting since an earlier time. */
+    public Mono<Void> handOver(ResidentId id, Instant since) {
+        return sql.write(HAND_OVER, new Handover(id, since));
     }
 
     private record Handover(ResidentId resident, Instant at) {}

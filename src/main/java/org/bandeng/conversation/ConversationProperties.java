@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Settings for conversations.
  *
  * @param stateTtl how long an unfinished dialog can be resumed
- * @param remindAfter the time from an unanswered question to its only reminder
+ * @param remindAfter the time from an unanswered question to its only reminder, or until a report is registered without its place
  * @param pauseAfter the time from the reminder until the dialog is paused; a draft that is complete enough is registered then
  * @param staffLease the time from the last staff message until the bot answers again
  * @param replyGrace how long a webhook call and its retries may fetch the reply before it is pushed; WeChat stops retrying

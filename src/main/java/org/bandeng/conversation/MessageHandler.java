@@ -1,8 +1,10 @@
 package org.bandeng.conversation;
 
+import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentRepository;
@@ -10,12 +12,14 @@ import org.bandeng.conversation.command.FeatureHandlers;
 import org.bandeng.conversation.emergency.EmergencyReplies;
 import org.bandeng.conversation.handler.CommandExecutor;
 import org.bandeng.conversation.handler.QuestionLimit;
+import org.bandeng.conversation.handler.SilenceHandler;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.reply.RepeatedQuestions;
 import org.bandeng.conversation.reply.VideoWording;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.OpenReport;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -46,6 +50,7 @@ public class MessageHandler {
     private final DialogActionExecutor actions;
     private final Transcript transcript;
     private final ResidentRepository residents;
+    private final Clock clock;
 
     /** Answers a message that has no text to interpret. */
     Mono<TurnResult> handle(MessageContext context) {
@@ -128,8 +133,12 @@ public class MessageHandler {
 
     /** Handles the timeout of an unanswered question. */
     Mono<TurnResult> handleSilence(MessageContext context, boolean last) {
-        return handover.unlessStaff(context, () -> dialogs.runTurn(context, new Input.Silence(last))
-                        .flatMap(result -> new QuestionLimit(dialogs).afterSilence(result, context)))
+        Supplier<Mono<TurnResult>> bot = () -> new SilenceHandler(dialogs, clock).handle(context, last);
+        // A report is registered even while its writer waits for a person.
+        boolean report = OpenReport.unregistered(context.release().scripts(), context.dialogState())
+                .isPresent();
+        return (report ? handover.unlessTakenOver(context, bot) : handover.unlessStaff(context, bot))
+                .flatMap(result -> waiting.afterTurn(result, context))
                 .flatMap(result -> withCard(result, context));
     }
 

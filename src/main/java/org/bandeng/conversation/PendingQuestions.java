@@ -9,6 +9,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.data.Sql;
+import org.bandeng.dialog.OpenReport;
 import org.bandeng.notification.broadcast.BusyResidents;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
@@ -46,11 +47,10 @@ class PendingQuestions implements BusyResidents {
         }
         boolean reminded = context.messageId() == 0;
         Instant now = Instant.now(clock);
-        return new Change(
-                after.pendingMessageId(),
-                reminded ? now.plus(properties.pauseAfter()) : postponeToDaytime(now.plus(properties.remindAfter())),
-                reminded,
-                false);
+        Instant due = now.plus(reminded ? properties.pauseAfter() : properties.remindAfter());
+        boolean reminds =
+                !reminded && !OpenReport.needsNoAnswer(context.release().scripts(), after.dialogState());
+        return new Change(after.pendingMessageId(), reminds ? postponeToDaytime(due) : due, reminded, false);
     }
 
     private Instant postponeToDaytime(Instant due) {
@@ -85,6 +85,17 @@ class PendingQuestions implements BusyResidents {
                             for update skip locked)
                         update conversation_wait w set due_at = $3 from due where w.resident_id = due.resident_id
                         returning w.resident_id, w.message_id, w.last""", now, limit, now.plus(lease));
+    }
+
+    /** The dialog of a pending question, and when the resident began it. */
+    record Origin(String dialog, Instant began) {}
+
+    /** Returns empty if the question has been answered meanwhile. */
+    Mono<Origin> originOf(Due due) {
+        return sql.queryFirst(Origin.class, """
+                select t.dialog, coalesce((select max(at) from dialog_turn where resident_id = $1 and first), t.at) as began
+                from conversation_wait w join dialog_turn t using (resident_id)
+                where resident_id = $1 and w.message_id = $2 order by t.id desc limit 1""", due.resident(), due.message());
     }
 
     /** Deletes a pending question. */

@@ -1,20 +1,25 @@
 package org.bandeng.conversation;
 
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
+import org.bandeng.conversation.handler.SilenceHandler;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.reply.HeldUpdates;
 import org.bandeng.conversation.state.LockedConversations;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.data.DueJob;
+import org.bandeng.dialog.DialogAction;
+import org.bandeng.publishing.PublishedDialogs;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Reminds residents of an unanswered question once, and later pauses the dialog. */
+/** Runs the turns for questions that stay unanswered. What does not become a ticket by them is left to staff. */
 @Component
 @RequiredArgsConstructor
 @Slf4j
@@ -30,6 +35,8 @@ class ReminderJob {
     private final MessageHandler handler;
     private final HeldUpdates heldUpdates;
     private final TurnRepository turns;
+    private final PublishedDialogs dialogs;
+    private final Clock clock;
 
     @DueJob
     Mono<Void> remind() {
@@ -54,7 +61,15 @@ class ReminderJob {
 
     private Mono<StoredConversation> remind(Resident resident, StoredConversation state, PendingQuestions.Due due) {
         if (state.pendingMessageId() != due.message()) {
-            return Mono.just(state);
+            // If the question is still pending, Redis has lost its report.
+            return pendingQuestions
+                    .originOf(due)
+                    .filter(origin -> dialogs.scripts()
+                            .named(origin.dialog())
+                            .filter(script -> script.opensTicket() && !script.isForEvent("emergency"))
+                            .isPresent())
+                    .flatMap(origin -> leaveToStaff(resident, origin.began(), state))
+                    .defaultIfEmpty(state);
         }
         return contexts.of(
                         resident,
@@ -64,11 +79,24 @@ class ReminderJob {
                         null,
                         InboundMessageWriter.Subjects.NONE)
                 .flatMap(context -> handler.handleSilence(context, due.last())
+                        .flatMap(result -> SilenceHandler.leavesWordsUnread(result, context)
+                                ? pendingQuestions
+                                        .originOf(due)
+                                        .map(PendingQuestions.Origin::began)
+                                        .defaultIfEmpty(clock.instant())
+                                        .flatMap(began -> leaveToStaff(resident, began, result.after()))
+                                        .map(result::withState)
+                                : Mono.just(result))
                         // A reminder that cannot be pushed would arrive only with the answer that it asks for.
-                        .map(result -> heldUpdates.onlyReplies()
+                        .map(result -> heldUpdates.onlyReplies() && !result.did(DialogAction.OpenTicket.class)
                                 ? result.withoutReply()
                                 : result.composedBy(heldUpdates.composer()))
                         .delayUntil(result -> turns.storePushed(context, result)))
                 .map(TurnResult::after);
+    }
+
+    /** The row waits since the resident's words. They have not asked for a person, so the bot goes on answering. */
+    private Mono<StoredConversation> leaveToStaff(Resident resident, Instant since, StoredConversation state) {
+        return residents.handOver(resident.id(), since).thenReturn(state.withPassedOnAt(clock.instant()));
     }
 }

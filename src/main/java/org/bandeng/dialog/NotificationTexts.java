@@ -91,7 +91,12 @@ public final class NotificationTexts {
         if (template == null) {
             throw new IllegalArgumentException("There is no notice \"" + name + "\"");
         }
-        return DOUBLED_PUNCTUATION.replaceAll(template.fill(key -> values.getOrDefault(key, "")), "$1");
+        return tidy(template.fill(key -> values.getOrDefault(key, "")));
+    }
+
+    /** A ticket without a place would read （楼道灯，）. */
+    private static String tidy(String filled) {
+        return DOUBLED_PUNCTUATION.replaceAll(filled, "$1").replace("，）", "）");
     }
 
     /** Returns the name of a notice's English twin, or else the other name. */
@@ -136,7 +141,7 @@ public final class NotificationTexts {
                                 .isEmpty()))
                 .map(line -> line.fill(blank -> values.getOrDefault(blank, "")))
                 .collect(Collectors.joining("\n"));
-        return DOUBLED_PUNCTUATION.replaceAll(lines, "$1");
+        return tidy(lines);
     }
 
     /** Returns whether the text is one of the phrases of the notice {@code LIST-words}, and no question. */

@@ -1,5 +1,8 @@
 package org.bandeng.dialog;
 
+import java.util.Optional;
+import org.bandeng.dialog.slot.PlaceSlot;
+
 /** The report that the bot is taking. */
 public final class OpenReport {
 
@@ -22,5 +25,23 @@ public final class OpenReport {
                 state.queued(),
                 state.paused(),
                 state.turns());
+    }
+
+    /** Returns the open report that has no ticket yet. An emergency gets its ticket before any question. */
+    public static Optional<DialogFrame> unregistered(Scripts scripts, ConversationState state) {
+        return state.stack().stream()
+                .filter(frame -> !frame.answers().containsKey("ticket.number"))
+                .filter(frame -> scripts.of(frame)
+                        .filter(script -> script.opensOrdinaryTickets() || script.isFallback())
+                        .isPresent())
+                .reduce((earlier, later) -> later);
+    }
+
+    /** Returns whether a report waits for an answer that it can do without: its place, or an optional one. */
+    public static boolean needsNoAnswer(Scripts scripts, ConversationState state) {
+        return unregistered(scripts, state).isPresent()
+                && DialogEngine.pendingQuestion(scripts, state)
+                        .filter(asked -> asked.kind() instanceof PlaceSlot || asked.optional())
+                        .isPresent();
     }
 }

@@ -39,6 +39,7 @@ import org.bandeng.conversation.handler.FollowUpHandlers;
 import org.bandeng.conversation.handler.GeneralHandlers;
 import org.bandeng.conversation.handler.QuestionHandlers;
 import org.bandeng.conversation.handler.QuestionLimit;
+import org.bandeng.conversation.handler.SilenceHandler;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.state.DialogJson;
 import org.bandeng.conversation.state.StoredConversation;
@@ -141,14 +142,14 @@ final class OfflineConversation {
     /** Gives the engine an event, a picture, a position or a silence. */
     TurnResult handle(Input input, Surroundings around) {
         MessageContext context = context("", around);
-        QuestionLimit limit = new QuestionLimit(dialogs(around));
-        return keep(dialogs(around)
-                .runTurn(context, input)
-                .flatMap(result -> input instanceof Input.Silence
-                        ? limit.afterSilence(result, context)
-                        : limit.afterOtherMessage(result, context))
-                .zipWith(situation(context, around), (result, situation) -> new EmergencyReplies(situation, "", context)
-                        .applyTo(result)));
+        DialogRunner dialogs = dialogs(around);
+        Mono<TurnResult> turn = input instanceof Input.Silence silence
+                ? new SilenceHandler(dialogs, clock(around)).handle(context, silence.last())
+                : dialogs.runTurn(context, input)
+                        .flatMap(result -> new QuestionLimit(dialogs).afterOtherMessage(result, context));
+        return keep(turn.zipWith(
+                situation(context, around),
+                (result, situation) -> new EmergencyReplies(situation, "", context).applyTo(result)));
     }
 
     /** Nothing here waits for I/O, so the result is there at once. It is stored and read back, as between real messages. */

@@ -14,6 +14,7 @@ import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.ForcedReadings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,7 +79,9 @@ class PendingQuestionsTest {
                 LocalTime.MIN,
                 LocalTime.MAX);
         return new PendingQuestions(null, properties, Clock.fixed(at(now), CHINA))
-                .changeAfter(new MessageContext(null, before, null, message, null, null, null, null, null), after);
+                .changeAfter(
+                        new MessageContext(null, before, null, message, null, null, ForcedReadings.RELEASE, null, null),
+                        after);
     }
 
     private static Instant at(String local) {

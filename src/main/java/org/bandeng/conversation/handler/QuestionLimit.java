@@ -58,7 +58,7 @@ public record QuestionLimit(DialogRunner dialogs) {
     }
 
     /** Limits a reminder. Its words only lead to the question, so they go with it. */
-    public Mono<TurnResult> afterSilence(TurnResult result, MessageContext context) {
+    Mono<TurnResult> afterSilence(TurnResult result, MessageContext context) {
         return isUsedUp(result, context)
                 ? takeSafeAnswer(result.withParts(List.of()), "", context)
                 : ofScript(result, "", context);

@@ -352,8 +352,9 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     private Mono<Void> attach(Ticket ticket, MessageContext context) {
-        return attachments.attach(
-                context.resident().id(), context.messageId(), ticket.id().value());
+        // After a timeout, the report's last message is the one that got the question.
+        long message = context.messageId() == 0 ? context.before().pendingMessageId() : context.messageId();
+        return attachments.attach(context.sender(), message, ticket.id().value());
     }
 
     /** Returns the ticket's script variables. */

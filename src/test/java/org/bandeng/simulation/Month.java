@@ -30,6 +30,8 @@ final class Month {
             new TicketsAreLookedAfter(),
             new DeadlinesFollowTheRules(),
             new MessagesAreAnswered(),
+            new OnlyStaffEndAWait(),
+            new SilenceLosesNoReport(),
             new SecretsAreKept(),
             new StatisticsAddUp());
     private final Map<Long, String> labels = new LinkedHashMap<>();

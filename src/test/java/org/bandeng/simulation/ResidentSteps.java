@@ -11,6 +11,9 @@ final class ResidentSteps {
     /** An answer to a proposed visit: a refusal and another time in one sentence. */
     static final String COUNTER_PROPOSAL = "明天上午我不在家，下午三点以后行吗";
 
+    static final String WITHOUT_PLACE = "我家暖气三天不热了";
+    static final String FOR_A_PERSON = "转人工";
+
     private static final String[] RESIDENTS = Person.codes(Person.Role.RESIDENT);
 
     private ResidentSteps() {}
@@ -28,6 +31,10 @@ final class ResidentSteps {
                 report("report-today", 2).does(move -> reports(move, stairwell(move) + "门口消防通道被车堵住了")),
                 report("report-emergency", 2).does(move -> reports(move, flat(move) + "水管爆了，水止不住")),
                 report("report-dispute", 2).does(move -> reports(move, stairwell(move) + "楼上302每天半夜吵")),
+                report("wait-after-vague-report", 4)
+                        .does(move ->
+                                reports(move, WITHOUT_PLACE) && move.town().passes(Duration.ofMinutes(31))),
+                StepKind.of("ask-person", 3).by(RESIDENTS).does(move -> answered(move.says(FOR_A_PERSON))),
                 StepKind.of("join", 12)
                         .on(ticket -> ticket.isOpen() && ticket.category().equals("lighting"))
                         .by(RESIDENTS)

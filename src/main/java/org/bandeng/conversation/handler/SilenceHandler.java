@@ -88,7 +88,10 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
         DialogFrame report = OpenReport.unregistered(context.release().scripts(), context.dialogState())
                 .orElseThrow();
         Input.Words words = report.opening();
-        if (words.today() || !report.answered().isEmpty() || report.answers().containsKey(OpenReport.COMPLAINT)) {
+        if (words.today()
+                || context.release().soundsLikeReport(words.text())
+                || !report.answered().isEmpty()
+                || report.answers().containsKey(OpenReport.COMPLAINT)) {
             return true;
         }
         Situation alone = new Situations(context.with(StoredConversation.EMPTY), clock.instant())
@@ -98,6 +101,6 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
                                 .filter(reading -> reading.labels().stream().anyMatch(Label::isReport))
                                 .mapToDouble(Interpretation::probability)
                                 .sum()
-                        >= Thresholds.LIKELY;
+                        >= Thresholds.SURE;
     }
 }

@@ -43,9 +43,14 @@ public class InboundService {
      */
     public Mono<Reply> receive(InboundMessage message, Duration replyTimeout, DeferredProcessing keeper) {
         DeferredProcessing later = order.announcing(message, keeper);
+        // The closer look for danger is too costly for every message of an overload.
+        boolean behindKept = admission.hasPostponed(message.openId()) && !admission.isFull();
         // The other half of the time is for the turn.
         return admission
-                .enter(message, replyTimeout.dividedBy(2), () -> outageAlarm.isEmergency(message))
+                .enter(
+                        message,
+                        replyTimeout.dividedBy(2),
+                        () -> behindKept ? outageAlarm.mayBeEmergency(message) : outageAlarm.isEmergency(message))
                 .timed()
                 .flatMap(admitted -> {
                     Duration waited = admitted.elapsedSinceSubscription();
@@ -103,8 +108,11 @@ public class InboundService {
     }
 
     private Mono<Reply> process(InboundMessage message, List<InboundMessage> behind, boolean resumed) {
+        List<InboundMessage> texts = behind.stream()
+                .filter(later -> later.content() instanceof InboundMessage.Content.Text)
+                .toList();
         return conversation
-                .process(message, behind, turn -> order.check(message, turn, resumed))
+                .process(message, texts, turn -> order.check(message, turn, resumed, behind))
                 .timed()
                 .doOnNext(reply -> metrics.recordSuccess(reply.elapsedSinceSubscription()))
                 .doOnError(InboundService::isFailure, problem -> metrics.recordFailure())

@@ -8,7 +8,6 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.conversation.state.ConversationLock;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.data.Sql;
-import org.bandeng.interpreter.Confirmation;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -68,13 +67,18 @@ class MessageOrder {
      * have failed just now.
      *
      * @param resumed whether it was kept itself; this instance takes such messages up in their order
+     * @param later those that follow it in that order; one may have arrived first, and the two must not wait for each other
      */
-    Mono<Void> check(InboundMessage message, ConversationLock.Acquired turn, boolean resumed) {
+    Mono<Void> check(
+            InboundMessage message, ConversationLock.Acquired turn, boolean resumed, List<InboundMessage> later) {
+        List<String> earlier = turn.keptBefore().stream()
+                .filter(key -> later.stream().noneMatch(each -> each.key().equals(key)))
+                .toList();
         boolean keptHere = !resumed && admission.hasPostponed(message.openId());
-        if (!keptHere && turn.keptBefore().isEmpty()) {
+        if (!keptHere && earlier.isEmpty()) {
             return Mono.empty();
         }
-        return (keptHere ? Mono.just(true) : anyUnprocessed(turn.keptBefore()))
+        return (keptHere ? Mono.just(true) : anyUnprocessed(earlier))
                 .publishOn(admission.schedulerFor(message.openId()))
                 .filter(behind -> behind && !mayBeAlarm(message, turn.state()))
                 .flatMap(behind -> Mono.error(new EarlierMessageException()));
@@ -90,11 +94,11 @@ class MessageOrder {
 
     /** Nobody knows yet what a recording says, and a bare yes may confirm a danger. */
     private boolean mayBeAlarm(InboundMessage message, StoredConversation state) {
-        Confirmation asked = state.confirmation();
+
         return admission.isInDanger(message.openId())
                 || state.isInEmergency(clock.instant())
-                || (asked != null && asked.kind() == Confirmation.Kind.DANGER)
+                || state.asksAboutDanger()
                 || message.content().forAnalysis() instanceof InboundMessage.Content.Voice
-                || alarm.isEmergency(message);
+                || alarm.mayBeEmergency(message);
     }
 }

@@ -74,6 +74,16 @@ public class OutageAlarm {
         return !kindOf(message).isEmpty();
     }
 
+    /** Also true for words that only bring the question about danger. */
+    boolean mayBeEmergency(InboundMessage message) {
+        String words = wordsOf(message).strip();
+        return isEmergency(message)
+                || (!words.isEmpty()
+                        && EmergencyDetector.shipped()
+                                .sign(masked(words), new TextAnalyses())
+                                .isPresent());
+    }
+
     /** Remembers a message about a registered emergency, so that its card holds if the stores fail later. It reuses its turn's analyses. */
     public void note(InboundMessage message, MessageReader reader) {
         String words = reader.mask(wordsOf(message));
@@ -119,14 +129,17 @@ public class OutageAlarm {
         return kinds.get(message.key(), key -> kindOf(wordsOf(message).strip()));
     }
 
-    /** The names are masked as in a turn. */
     private String kindOf(String words) {
-        String masked = places.lastSeen()
-                .map(directory -> dialogs.release().understanding().forOneTurn().mask(words, directory))
-                .orElse(words);
         return words.isEmpty()
                 ? ""
-                : EmergencyDetector.shipped().detectAhead(masked).kind();
+                : EmergencyDetector.shipped().detectAhead(masked(words)).kind();
+    }
+
+    /** The names are masked as in a turn. */
+    private String masked(String words) {
+        return places.lastSeen()
+                .map(directory -> dialogs.release().understanding().forOneTurn().mask(words, directory))
+                .orElse(words);
     }
 
     /** Returns what an office's emergency script says before its first action. */

@@ -25,8 +25,10 @@ public class PassiveReplies {
 
     public Mono<Reply> to(InboundMessage message, Processed done) {
         boolean emergency = done.after().isInEmergency(clock.instant());
-        if (emergency) {
+        if (emergency || done.after().asksAboutDanger()) {
             admission.noteEmergency(message.openId());
+        }
+        if (emergency) {
             outageAlarm.note(message, done.reader());
         } else if (done.after().emergency() != null) {
             outageAlarm.forget(message.openId());

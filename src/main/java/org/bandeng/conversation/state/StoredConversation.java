@@ -125,6 +125,11 @@ public record StoredConversation(
         return emergency != null && emergency.calledOffAt == null && emergency.isRecent(now);
     }
 
+    /** Returns whether a bare yes would raise an alarm. */
+    public boolean asksAboutDanger() {
+        return confirmation != null && confirmation.kind() == Confirmation.Kind.DANGER;
+    }
+
     /** Returns the state after a run of the dialog engine. */
     public StoredConversation afterTurn(
             ConversationState next, long message, Instant now, List<String> nowShown, String answered) {

@@ -130,7 +130,6 @@ class KeptCallRecovery {
         List<InboundMessage> behind = ofSender.stream()
                 .skip(ofSender.indexOf(kept) + 1L)
                 .map(Kept::message)
-                .filter(later -> later.content() instanceof InboundMessage.Content.Text)
                 .toList();
         return inbound.resume(kept.message, behind)
                 .onErrorResume(

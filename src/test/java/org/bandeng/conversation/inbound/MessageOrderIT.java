@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.bandeng.TownStories;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.StaffMember;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
 
@@ -73,8 +75,8 @@ class MessageOrderIT extends TownStories {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anAlarmOvertakes(boolean onAnotherInstance) {
+    @CsvSource({"false, 3号楼2单元着火了", "true, 3号楼2单元着火了", "false, 楼下烧烤摊天天冒烟没人管 / 是", "true, 楼下烧烤摊天天冒烟没人管 / 是"})
+    void anAlarmOvertakes(boolean onAnotherInstance, String messages) {
         TestResident colleague = linked(program.bean(StaffRepository.class)
                 .add("zhou", "周明", StaffMember.Role.HANDLER, "{noop}never-used")
                 .block()
@@ -84,7 +86,9 @@ class MessageOrderIT extends TownStories {
             forgetLocally(colleague);
         }
 
-        assertThat(colleague.says("3号楼2单元着火了")).contains("119", "编号");
+        Stream.of(messages.split(" / ")).forEach(colleague::says);
+
+        assertThat(program.rows("select 1 from ticket where urgent")).hasSize(1);
     }
 
     private void assertThatTheLeaveCameFirst() {

@@ -222,7 +222,7 @@ public class TicketService {
                 .collectList()
                 .flatMapMany(Flux::fromIterable)
                 .concatMap(held -> lockAndLoad(held.number())
-                        .filter(ticket -> former.equals(ticket.assignee()))
+                        .filter(ticket -> former.equals(ticket.assignee()) && lost.test(ticket))
                         .flatMap(ticket -> ticket.status() == TicketStatus.WAITING
                                 ? execute(
                                         ticket,

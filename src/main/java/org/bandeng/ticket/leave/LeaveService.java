@@ -83,8 +83,9 @@ public class LeaveService implements JobHandler {
         return leaves.backOn(member.id())
                 .filter(back::equals)
                 .hasElement()
-                .flatMap(known -> leaves.save(member.id(), back)
-                        .then(scheduler.schedule(JOB, member.id().value(), clock.instant()))
+                .flatMap(known -> scheduler
+                        .schedule(JOB, member.id().value(), clock.instant())
+                        .then(leaves.save(member.id(), back))
                         .thenMany(ticketService.reassignAllOf(
                                 member.id(), ticket -> isOffer(ticket) && ticket.urgent(), ChangeReason.AWAY))
                         .collectList()

@@ -150,9 +150,15 @@ public sealed interface DialogAction {
      * @param to the new assignee, for {@code hand-over}
      * @param days how long the ticket is on hold, or 0
      * @param pictures the comma-separated media ids of the pictures sent in the dialog, or empty
+     * @param freeWords whether the script runs for a colleague's free words, which may not be meant for the resident
      */
-    record Work(String command, String ticket, String note, String to, int days, String pictures)
-            implements DialogAction {}
+    record Work(String command, String ticket, String note, String to, int days, String pictures, boolean freeWords)
+            implements DialogAction {
+
+        public Work(String command, String ticket, String note, String to, int days, String pictures) {
+            this(command, ticket, note, to, days, pictures, false);
+        }
+    }
 
     /** Looks up an answer in the FAQ. Outcome: {@code answer} (empty if there is none) and {@code answer.source}. */
     record FindAnswer(String question) implements DialogAction {}

@@ -150,7 +150,14 @@ public sealed interface Step {
                     runner.answer(slot.isEmpty() ? "ticket.number" : slot).value();
             int wait = days.isEmpty() ? 0 : Integer.parseInt(runner.answer(days).value());
             return runner.effect(new DialogAction.Work(
-                    command, ticket, runner.fillWhole(note), runner.fillWhole(to), wait, runner.pictures()));
+                    command,
+                    ticket,
+                    runner.fillWhole(note),
+                    runner.fillWhole(to),
+                    wait,
+                    runner.pictures(),
+                    command.equals("tell-resident")
+                            && runner.answer("command").value().equals(command)));
         }
     }
 

@@ -81,9 +81,11 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
         if (ToResident.wordsOf(text).isPresent()
                 && situation.tickets().stream().anyMatch(ticket -> ticket.isAssigned() && ticket.isOpen())
                 && !decision.has(EmergencyCommand.class, FollowUpCommand.Schedule.class)) {
-            String job = decision.each(GeneralCommand.Work.class)
-                    .map(GeneralCommand.Work::ticket)
-                    .findFirst()
+            String job = ToResident.numberOf(text)
+                    .or(new ScheduleBuilder(situation, turn.message())::otherJob)
+                    .or(() -> decision.each(GeneralCommand.Work.class)
+                            .map(GeneralCommand.Work::ticket)
+                            .findFirst())
                     .orElse("");
             return Decision.of(new GeneralCommand.Work(ScheduleBuilder.TELL_RESIDENT, job, text, true));
         }

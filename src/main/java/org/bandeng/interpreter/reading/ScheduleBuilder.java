@@ -193,7 +193,7 @@ public record ScheduleBuilder(Situation situation, Message message) {
     }
 
     /** Returns a number that names none of the sender's jobs. Words about one that has gone must not reach the resident of another. */
-    Optional<String> otherJob() {
+    public Optional<String> otherJob() {
         List<KnownTicket> jobs =
                 situation.tickets().stream().filter(KnownTicket::isAssigned).toList();
         return OUTER_NUMBER

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
@@ -95,6 +96,7 @@ class AppointmentHandlers implements CommandHandlers {
                         return noted.map(receipt -> List.of(receipt, replies.unchangedByNote(ticket)));
                     }
                     return words.length() > LONGEST_BARE_TIME
+                                    || Clauses.of(words).size() > 1
                             ? noted.map(receipt -> List.of(reply, receipt))
                             : Mono.just(List.of(reply));
                 })

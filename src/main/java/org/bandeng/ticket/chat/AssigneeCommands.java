@@ -108,7 +108,7 @@ class AssigneeCommands {
         return Mono.just(ticket)
                 .filter(each -> each.allows(TicketAction.NOTE, who))
                 .flatMap(each -> attachPhotos(work, each, context))
-                .then(Mono.defer(() -> work.command().equals("tell-resident")
+                .then(Mono.defer(() -> work.freeWords()
                         ? sendOrNote(work.note(), ticket, who, context)
                         : apply(work, ticket, who, context).map(Result::of)))
                 .onErrorReturn(IllegalTicketActionException.class, Result.refused(ticket, ""))
@@ -170,6 +170,7 @@ class AssigneeCommands {
             case "wait-office" -> change(ticket, holdCommand(work, who, OnHold.Reason.OFFICE, context));
             case "note" -> change(ticket, TicketCommand.of(TicketAction.NOTE, who, work.note()));
 
+            case "tell-resident" -> colleagueWords.send(work.note(), ticket, who);
             case "resolve" -> change(ticket, TicketCommand.fixed(who, work.note()));
             case "explain" -> change(ticket, TicketCommand.explained(who, noteText(work, context)));
             case "photo" -> ticket.allows(TicketAction.NOTE, who) ? Mono.just(ticket) : Mono.empty();

@@ -12,9 +12,11 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatFeature;
+import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.command.ToResident;
+import org.bandeng.nlu.privacy.IdentifyingText;
 import org.bandeng.notification.Notice;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
@@ -48,8 +50,10 @@ class ColleagueWords implements ChatFeature {
 
     /** Returns the words as the resident gets them; empty if they are internal. */
     Mono<String> forResident(String words, Ticket ticket, Actor author, MessageContext context) {
-        // The answer to 是谁家的狗 names a neighbour, so a confidential ticket always needs the tap.
+        // The answer to 是谁家的狗 tells of a neighbour, so such words and confidential tickets always need the tap.
         boolean mayAnswer = !QuestionForms.isQuestion(words)
+                && IdentifyingText.find(words).isEmpty()
+                && !NeighbourComplaint.pointsAtNeighbour(words)
                 && !Confidentiality.of(context.release().scripts()).covers(ticket);
         return Mono.justOrEmpty(ToResident.wordsOf(words))
                 .switchIfEmpty(Mono.just(words).filter(any -> mayAnswer).filterWhen(any -> isAsked(ticket, author)));
@@ -63,7 +67,7 @@ class ColleagueWords implements ChatFeature {
                 .any(last -> last.actor().kind() == Actor.Kind.RESIDENT
                         && last.action() == TicketAction.ADD
                         && Objects.equals(last.ticket().assignee(), assignee.staff())
-                        && last.at().plus(KnownTicket.ONE_CONVERSATION).isAfter(clock.instant())
+                        && last.at().plus(KnownTicket.ONE_TALK).isAfter(clock.instant())
                         && QuestionForms.isQuestion(last.note())
                         && !QuestionForms.isProtest(last.note()));
     }

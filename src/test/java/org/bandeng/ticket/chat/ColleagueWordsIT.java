@@ -77,14 +77,24 @@ class ColleagueWordsIT extends TownStories {
         assertThat(toResident()).contains("我带一个").doesNotContain("拧坏");
     }
 
-    @Test
-    void aQuestionAboutANeighbourNeedsTheTap() {
-        accepted("5号楼1单元楼上的狗天天半夜叫");
-        auntLi.says("是谁家的狗啊？");
+    @ParameterizedTest
+    @CsvSource({"5号楼1单元楼上的狗天天半夜叫, 是谁家的狗啊？", TAP + ", 师傅，水龙头要我自己先买好吗"})
+    void wordsAboutANeighbourNeedTheTap(String report, String question) {
+        accepted(report);
+        auntLi.says(question);
 
-        assignee.says("是502老王家的狗，别跟人说是我说的");
+        assignee.says("是502老王家弄的，别跟人说是我说的");
 
         assertThat(toResident()).doesNotContain("老王");
+    }
+
+    @Test
+    void wordsForAnotherJobReachNobody() {
+        accepted(TAP);
+
+        assertThat(assignee.says("9029告诉住户钥匙放门垫下了")).contains("不在您手上");
+
+        assertThat(toResident()).doesNotContain("门垫");
     }
 
     private void accepted(String report) {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.bandeng.TownStories;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,7 +66,8 @@ class SilentResidentsIT extends TownStories {
         auntLi.says("楼道灯坏了");
         auntLi.says("算了不弄了");
 
-        assertThat(queueAfterAWeek()).doesNotContain("楼道灯");
+        // The bot has only guessed it, so a person looks.
+        assertThat(queueAfterAWeek()).contains("等待人工", "楼道灯");
         assertThat(tickets()).isZero();
     }
 
@@ -76,6 +78,18 @@ class SilentResidentsIT extends TownStories {
 
         assertThat(queueAfterAWeek()).contains("等待人工", words);
         assertThat(tickets()).isZero();
+    }
+
+    @Test
+    void anotherTicketEndsNoUnreadWords() throws Exception {
+        TicketNumber lamp = auntLi.reports("3号楼2单元楼道灯坏了");
+        clock.goOn(Duration.ofDays(3));
+        auntLi.says("我想反映个问题");
+        queueAfterAWeek();
+
+        sends("/inbox/tickets/" + lamp, "/resolve", "outcome=fixed", "note=换了灯泡");
+
+        assertThat(page("/inbox").select("#rows").text()).contains("等待人工", "我想反映个问题");
     }
 
     @Test

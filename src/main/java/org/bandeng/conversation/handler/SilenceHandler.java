@@ -51,11 +51,10 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
                         : limit.afterSilence(result, context));
     }
 
-    /** Returns whether the timeout has put words aside that are on no ticket, so that a person must read them. */
+    /** Returns whether the timeout has put words aside that are on no ticket, so that a person must read them. That includes a report that only seems to be given up. */
     public static boolean leavesWordsUnread(TurnResult result, MessageContext context) {
         ConversationState before = context.dialogState();
         boolean hasWords = OpenReport.unregistered(context.release().scripts(), before)
-                .filter(report -> !hasGivenUp(context))
                 .filter(report -> !report.answered().isEmpty()
                         || (report.opening().tapped().isEmpty()
                                 && AnswerPatterns.isSentence(report.opening().text())))

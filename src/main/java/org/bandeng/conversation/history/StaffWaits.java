@@ -35,8 +35,14 @@ public class StaffWaits {
      * A wait for staff.
      *
      * @param requestedAt the latest unanswered request for a person; null if the words reached staff in another way
+     * @param inTalk whether staff had replied before it began
+     * @param ticketId the ticket of the text that began it; null if there is none
      */
-    public record Wait(Instant since, @Nullable Instant requestedAt) {
+    public record Wait(
+            Instant since,
+            @Nullable Instant requestedAt,
+            boolean inTalk,
+            @Nullable Long ticketId) {
 
         public boolean isRequest() {
             return requestedAt != null;
@@ -52,7 +58,9 @@ public class StaffWaits {
     public Mono<Wait> findBefore(ResidentId resident, long messageId) {
         return UnitOfWork.withoutFlush(
                 sql.queryFirst(Wait.class, """
-                select coalesce(next.created_at, r.with_staff_since) as since, (select max(at) %s) as requested_at
+                select coalesce(next.created_at, r.with_staff_since) as since, (select max(at) %s) as requested_at, reply.id is not null as in_talk,
+                    (select case when kind = 'text' then ticket_id end from message where resident_id = r.id and direction = 'in'
+                        and created_at <= coalesce(next.created_at, r.with_staff_since) order by id desc limit 1) as ticket_id
                 from resident r %s
                 where r.id = $1 and r.with_staff_since is not null and (reply.id is null or next.id <> $2)""".formatted(OPEN_REQUESTS, REPLY_AND_NEXT), resident, messageId));
     }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -137,9 +138,12 @@ class TicketNotifications {
                 .then();
     }
 
-    /** A repairer does not read the conversation, so their work answers only a low rating of the same ticket. */
+    /** A result answers the words on its ticket, a low rating of it, and the talk of a clerk who enters it. Nobody may have read the rest. */
     private Mono<Boolean> outlasts(StaffWaits.Wait wait, TicketEvent resolution) {
-        if (wait.isRequest() || resolution.actor().kind() == Actor.Kind.STAFF) {
+        boolean answered =
+                Objects.equals(wait.ticketId(), resolution.ticket().id().value())
+                        || (wait.inTalk() && resolution.actor().kind() == Actor.Kind.STAFF);
+        if (wait.isRequest() || answered) {
             return Mono.just(wait.isRequest());
         }
         return tickets.history(resolution.ticket())

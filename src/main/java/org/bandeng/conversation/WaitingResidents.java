@@ -75,7 +75,7 @@ class WaitingResidents implements JobHandler {
     private Mono<Void> schedulePush(MessageContext context) {
         LocalDateTime due =
                 new WorkingTime(context.release().calendar()).deadline(LocalDateTime.now(clock), LONGEST_WAIT);
-        return scheduler.schedule(
+        return scheduler.scheduleWithTurn(
                 JOB, context.sender().value(), due.atZone(clock.getZone()).toInstant());
     }
 

@@ -16,6 +16,10 @@ import reactor.core.publisher.Mono;
 @Slf4j
 public class JobScheduler {
 
+    private static final Write<Job> SCHEDULE = Write.change(Job.class, """
+            insert into job (name, subject_id, due_at) select name, subject_id, due_at from given
+            on conflict (name, subject_id) do update set due_at = excluded.due_at""");
+
     private final Sql sql;
     private final ObjectProvider<JobHandler> handlers;
     private final TransactionalOperator transaction;
@@ -27,6 +31,11 @@ public class JobScheduler {
         return sql.execute("""
                 insert into job (name, subject_id, due_at) values ($1, $2, $3)
                 on conflict (name, subject_id) do update set due_at = excluded.due_at""", name, subjectId, dueAt);
+    }
+
+    /** Schedules a job with the other writes of a turn, which saves round trips. Turns share that statement, so the subject must be the sender's alone. */
+    public Mono<Void> scheduleWithTurn(String name, long subjectId, Instant dueAt) {
+        return sql.write(SCHEDULE, new Job(name, subjectId, dueAt));
     }
 
     /** Locks a job until the caller's transaction ends. Call it before you lock what the job locks, or the two can deadlock. */

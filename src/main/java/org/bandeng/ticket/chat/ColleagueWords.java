@@ -65,11 +65,17 @@ class ColleagueWords implements ChatFeature {
                 .filter(event -> event.actor().kind() != Actor.Kind.SYSTEM)
                 .takeLast(1)
                 .any(last -> last.actor().kind() == Actor.Kind.RESIDENT
-                        && last.action() == TicketAction.ADD
                         && Objects.equals(last.ticket().assignee(), assignee.staff())
                         && last.at().plus(KnownTicket.ONE_TALK).isAfter(clock.instant())
-                        && QuestionForms.isQuestion(last.note())
-                        && !QuestionForms.isProtest(last.note()));
+                        && asks(last));
+    }
+
+    /** Whoever proposes a time asks whether it suits. */
+    private static boolean asks(TicketEvent event) {
+        return event.cause() == ChangeReason.VISIT_PROPOSED
+                || (event.action() == TicketAction.ADD
+                        && QuestionForms.isQuestion(event.note())
+                        && !QuestionForms.isProtest(event.note()));
     }
 
     Mono<Ticket> send(String words, Ticket ticket, Actor author) {

@@ -87,7 +87,8 @@ class SilentResidentsIT extends TownStories {
         auntLi.says("我想反映个问题");
         queueAfterAWeek();
 
-        sends("/inbox/tickets/" + lamp, "/resolve", "outcome=fixed", "note=换了灯泡");
+        program.pauseJobs();
+        assertThat(wangFang.resolves(lamp, "换了灯泡")).isTrue();
 
         assertThat(page("/inbox").select("#rows").text()).contains("等待人工", "我想反映个问题");
     }

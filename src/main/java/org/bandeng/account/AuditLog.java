@@ -8,6 +8,7 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Coded;
+import org.bandeng.data.RetentionPeriod;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +34,12 @@ public class AuditLog {
 
     private final Sql sql;
     private final Clock clock;
-    private final Duration kept;
+    private final RetentionPeriod kept;
 
     public AuditLog(Sql sql, Clock clock, @Value("${bandeng.audit.kept}") Duration kept) {
         this.sql = sql;
         this.clock = clock;
-        this.kept = kept;
+        this.kept = RetentionPeriod.of("bandeng.audit.kept", kept);
     }
 
     /** The audited actions. */
@@ -244,7 +245,7 @@ public class AuditLog {
     }
 
     /** Returns the retention period of entries. */
-    public Duration retention() {
+    public RetentionPeriod retention() {
         return kept;
     }
 
@@ -256,7 +257,7 @@ public class AuditLog {
     /** Deletes entries older than the retention period. */
     @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = TimeUnit.HOURS)
     Mono<Void> deleteExpired() {
-        return Mono.defer(() -> sql.execute(
-                "delete from audit_entry where at < $1", clock.instant().minus(kept)));
+        return Mono.defer(() -> Mono.justOrEmpty(kept.cutoff(clock.instant())))
+                .flatMap(cutoff -> sql.execute("delete from audit_entry where at < $1", cutoff));
     }
 }

@@ -26,7 +26,7 @@ class PageTextsIT {
                 PreparedData.directory(),
                 TestEnvironment.arguments("--bandeng.retention.conversations=0", "--bandeng.audit.kept=12h"))) {
             assertThat(page(program, "/inbox/rules").select("#retention").text())
-                    .contains("语音 一直留着", "审计 不到 1 天");
+                    .contains("语音 一直留着", "审计 一直留着", "不到 1 天的期限");
         }
     }
 

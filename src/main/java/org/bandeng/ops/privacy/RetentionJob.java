@@ -10,6 +10,7 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.conversation.history.ExpiredMessages;
 import org.bandeng.conversation.history.ExpiredMessages.OldMessage;
 import org.bandeng.data.PersonalDataStore;
+import org.bandeng.data.RetentionPeriod;
 import org.bandeng.media.MediaService;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketRepository;
@@ -37,7 +38,7 @@ public class RetentionJob {
     private final MediaService media;
     private final TransactionalOperator transaction;
     private final Clock clock;
-    private final Duration conversations;
+    private final RetentionPeriod conversations;
     private final List<PersonalDataStore> stores;
 
     RetentionJob(
@@ -53,21 +54,22 @@ public class RetentionJob {
         this.media = media;
         this.transaction = transaction;
         this.clock = clock;
-        this.conversations = conversations;
+        this.conversations = conversations.isZero()
+                ? RetentionPeriod.FOREVER
+                : RetentionPeriod.of("bandeng.retention.conversations", conversations);
         this.stores = stores;
     }
 
-    /** Returns the retention period of conversations; zero means forever. */
-    public Duration conversations() {
+    /** Returns the retention period of conversations. */
+    public RetentionPeriod conversations() {
         return conversations;
     }
 
     /** Deletes data older than the retention period. */
     @Scheduled(fixedDelay = 6, initialDelay = 1, timeUnit = TimeUnit.HOURS)
     Mono<Void> deleteExpired() {
-        return conversations.isZero()
-                ? Mono.empty()
-                : Mono.defer(() -> deleteOlderThan(clock.instant().minus(conversations)));
+        return Mono.defer(() -> Mono.justOrEmpty(conversations.cutoff(clock.instant())))
+                .flatMap(this::deleteOlderThan);
     }
 
     private Mono<Void> deleteOlderThan(Instant cutoff) {

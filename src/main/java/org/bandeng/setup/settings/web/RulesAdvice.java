@@ -1,6 +1,5 @@
 package org.bandeng.setup.settings.web;
 
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
@@ -55,6 +54,10 @@ class RulesAdvice {
                 .doOnNext(oldest -> {
                     calendar(dialogs.release().calendar(), model);
                     model.addAttribute("kept", retentionRows(oldest));
+                    model.addAttribute(
+                            "keptTooShort",
+                            retention.conversations().tooShort()
+                                    || audit.retention().tooShort());
                 })
                 .then();
     }
@@ -81,12 +84,13 @@ class RulesAdvice {
     }
 
     private List<RetentionRow> retentionRows(String oldest) {
-        Duration conversations = retention.conversations();
+
         return List.of(
-                new RetentionRow("conversations", conversations.isZero() ? null : conversations.toDays(), oldest),
+                new RetentionRow(
+                        "conversations", retention.conversations().days().orElse(null), oldest),
                 new RetentionRow("callers", PhoneContacts.RETENTION.toDays(), ""),
                 new RetentionRow("recordings", DialogHistory.RETENTION.toDays(), ""),
-                new RetentionRow("audit", audit.retention().toDays(), ""),
+                new RetentionRow("audit", audit.retention().days().orElse(null), ""),
                 new RetentionRow("tickets", null, ""),
                 new RetentionRow("left", null, ""));
     }

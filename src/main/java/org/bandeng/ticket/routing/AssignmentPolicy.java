@@ -102,13 +102,18 @@ public record AssignmentPolicy(
 
     /** A matter for today must not lie with a closed office, so it goes to whoever would get an emergency there. */
     private Optional<Assignment> personOnDuty(RoutingCriteria criteria, Set<StaffId> asked) {
-        RoutingCriteria pressing = criteria.asPressing();
+        RoutingCriteria pressing = pressing(criteria);
         return rules().route(pressing)
                 .flatMap(route ->
                         atLevel(route.level(), pressing, asked).or(() -> above(route.level(), pressing, asked)))
                 .filter(assignment -> assignment.assignee() != null && !asked.contains(assignment.assignee()))
                 .map(assignment ->
                         deadlinesFor(criteria).assigned(assignment, routing().today(criteria.category()), true, now));
+    }
+
+    /** Emergencies go to the property company's people, who must not get a complaint about their own company. */
+    private RoutingCriteria pressing(RoutingCriteria criteria) {
+        return rules().staysWithCommunity(criteria) ? criteria : criteria.asPressing();
     }
 
     /** Offers a ticket that lies with an office to somebody who is on duty now, from the level of its rule up to its own. */
@@ -133,7 +138,7 @@ public record AssignmentPolicy(
         if (!criteria.today() || criteria.urgent()) {
             return deadlines;
         }
-        Set<StaffId> people = Stream.of(criteria, criteria.asPressing())
+        Set<StaffId> people = Stream.of(criteria, pressing(criteria))
                 .flatMap(
                         each -> rules().levelsOf(each, Level.COMMUNITY).flatMap(level -> rules().peopleAt(level, each)))
                 .collect(Collectors.toSet());

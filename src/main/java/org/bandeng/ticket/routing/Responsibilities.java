@@ -44,6 +44,14 @@ record Responsibilities(
         return TradePolicy.isPackaged(level, role(level, criteria)) ? Reach.COMPOUND : Reach.OWN_AREA;
     }
 
+    /** Returns whether a request is about the property company, and no rule of the office gives it to a lower level. */
+    boolean staysWithCommunity(RoutingCriteria criteria) {
+        boolean aboutCompany = criteria.category().equals("property-mgmt")
+                || (criteria.category().equals(EnquiryRoutes.CATEGORY)
+                        && criteria.summary().contains("物业"));
+        return aboutCompany && levelsOf(criteria, Level.COMMUNITY).allMatch(Level.COMMUNITY::equals);
+    }
+
     /** Returns the levels from that of the rule up to the given one. */
     Stream<Level> levelsOf(RoutingCriteria criteria, Level highest) {
         Level lowest = route(criteria)

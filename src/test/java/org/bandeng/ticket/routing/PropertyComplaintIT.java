@@ -1,0 +1,52 @@
+package org.bandeng.ticket.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.bandeng.TownStories;
+import org.bandeng.support.Tags;
+import org.bandeng.support.TestResident;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.Level;
+import org.bandeng.ticket.NewTicket;
+import org.bandeng.ticket.PriorityService;
+import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketService;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A complaint about the property company never reaches that company's repairer, who is always on duty. */
+@Tag(Tags.SLOW)
+class PropertyComplaintIT extends TownStories {
+
+    @ParameterizedTest
+    @CsvSource({"property-mgmt, 物业乱收费, 0", "property-mgmt, 物业乱收费, 14", "policy-question, 怎么投诉物业, 14"})
+    void itStaysWithTheCommunityForToday(String category, String words, int hoursAfterMorning) {
+        clock.goOn(Duration.ofHours(hoursAfterMorning));
+        Ticket lamp = ticket(TestResident.of(program).reports("5号楼1单元楼道灯坏了"));
+        TicketNumber atOnce = open(lamp, category, words, true);
+        TicketNumber later = open(lamp, category, words, false);
+
+        program.bean(PriorityService.class)
+                .makeForToday(later, Actor.RESIDENT, "今天必须解决")
+                .block();
+
+        assertThat(ticket(atOnce).level()).isEqualTo(Level.COMMUNITY);
+        assertThat(ticket(later).level()).isEqualTo(Level.COMMUNITY);
+        assertThat(ticket(later).isForToday()).isTrue();
+        assertThat(program.rows("select content from message where resident_id = " + idOf(fitterZhao))
+                        .toString())
+                .doesNotContain(words);
+    }
+
+    private static TicketNumber open(Ticket beside, String category, String words, boolean today) {
+        NewTicket complaint = new NewTicket(
+                beside.resident(), category, "物业服务", words, words, beside.place(), beside.placeText(), false, today);
+        return program.bean(TicketService.class)
+                .open(complaint, Actor.RESIDENT)
+                .block()
+                .number();
+    }
+}

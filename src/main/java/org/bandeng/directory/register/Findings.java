@@ -49,6 +49,7 @@ public final class Findings {
         FLAT_AGAIN(false),
         GONE(false),
         SOMEBODY_GONE(false),
+        MAYBE_GONE(false),
         MOVED_OUT(false),
         SOMEBODY_MOVED_OUT(false),
         MOVES_OUT_LATER(false),

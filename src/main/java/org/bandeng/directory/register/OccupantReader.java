@@ -87,16 +87,16 @@ final class OccupantReader {
             switch (meaning) {
                 case NAME -> reader.readNames(cell, column);
                 case PHONE -> reader.readPhones(cell, column);
-                case TAGS -> reader.readTags(cell, column);
+                case TAGS -> reader.readTags(saysGone(cell) ? "" : cell, column);
                 case PLATE -> reader.readPlates(cell, column);
                 case BAY -> reader.readBays(cell, column);
                 case FLAG -> reader.readFlag(cell, column);
                 case REMARK -> reader.readRemark(cell, column);
-                case GONE -> reader.readGone(cell, column, today);
                 default -> {}
             }
         });
-        reader.readStatus(row);
+        columns.residence().all().forEach(column -> reader.readResidence(row, column, columns, today));
+        reader.applyStatus();
         reader.applyDate();
         reader.assignVehicles();
         List<Occupant> present = reader.people.stream()
@@ -112,10 +112,26 @@ final class OccupantReader {
                         .toList());
     }
 
+    static boolean saysGone(String cell) {
+        return GONE.matcher(cell).matches();
+    }
+
+    private void readResidence(Sheet.Row row, Table.Column column, RegisterColumns columns, LocalDate today) {
+        String cell = Excerpt.start(CellText.withoutZeroFraction(row.cell(column)), MAX_CELL_LENGTH);
+        if (!saysGone(cell) && (columns.all().get(column) != RegisterColumns.Meaning.GONE || Tags.isNothing(cell))) {
+            return;
+        }
+        if (columns.residence().counts(column, row)) {
+            readGone(cell, column, today);
+        } else {
+            findings.accept(Kind.MAYBE_GONE, column.group() + column.name());
+        }
+    }
+
     private void readGone(String cell, Table.Column column, LocalDate today) {
-        if (Tags.isYes(cell)) {
+        if (Tags.isYes(cell) || saysGone(cell)) {
             status = column.header() + "=" + cell;
-        } else if (!cell.isEmpty() && !GONE.matcher(cell).matches()) {
+        } else {
             LocalDate day = MoveOutDate.parse(cell).orElse(null);
             if (day == null || day.isAfter(today)) {
                 findings.accept(day == null ? Kind.UNREADABLE_MOVE_OUT : Kind.MOVES_OUT_LATER, column.name());
@@ -142,15 +158,13 @@ final class OccupantReader {
         }
     }
 
-    /** A cell in any column may say 已迁出. Among several people, nobody can tell who is meant. */
-    private void readStatus(Sheet.Row row) {
+    /** Among several people, nobody can tell who is meant. */
+    private void applyStatus() {
         long count = people.stream().filter(person -> !person.name.isEmpty()).count();
-        String word =
-                row.cells().stream().filter(GONE.asMatchPredicate()).findFirst().orElse(status);
-        if (!word.isEmpty() && count == 1 && !(lastNamed.owner && word.contains("退"))) {
-            leaveOut(lastNamed, word);
-        } else if (!word.isEmpty() && count > 1) {
-            findings.accept(Kind.SOMEBODY_GONE, word);
+        if (!status.isEmpty() && count == 1 && !(lastNamed.owner && status.contains("退"))) {
+            leaveOut(lastNamed, status);
+        } else if (!status.isEmpty() && count > 1) {
+            findings.accept(Kind.SOMEBODY_GONE, status);
         }
     }
 
@@ -177,7 +191,7 @@ final class OccupantReader {
                     .replaceFirst("$1$2");
             if (Tags.of(name).isPresent()) {
                 current.tags.add(Tags.of(name).orElseThrow());
-            } else if (!Occupant.isName(name) || CellText.isSpoiled(cell)) {
+            } else if (!Occupant.isName(name) || saysGone(name) || CellText.isSpoiled(cell)) {
                 findings.accept(Kind.UNREADABLE_NAME, column.name());
             } else {
                 addName(name, remark, column.group() + column.header());
@@ -195,7 +209,7 @@ final class OccupantReader {
         person.name = name;
         named.add(person);
         Tags.of(remark).ifPresent(person.tags::add);
-        if (GONE.matcher(remark).matches()) {
+        if (saysGone(remark)) {
             leaveOut(person, remark);
         }
         person.owner = OWNER.matcher(header).find();

@@ -80,6 +80,7 @@ final class RegisterColumns {
     private final Map<Table.Column, Meaning> meanings = new TreeMap<>(Comparator.comparingInt(Table.Column::index));
     private final Map<Meaning, Table.Column> firstColumns = new EnumMap<>(Meaning.class);
     private final List<Table.Column> twice = new ArrayList<>();
+    private final ResidenceColumns residence;
 
     RegisterColumns(Table table, ColumnChoices choices) {
         addKnown(table);
@@ -98,6 +99,7 @@ final class RegisterColumns {
         if (has(Meaning.ROOM) && has(Meaning.BUILDING)) {
             remove(Meaning.ADDRESS);
         }
+        residence = new ResidenceColumns(table, meanings, choices);
     }
 
     private void addKnown(Table table) {
@@ -109,8 +111,7 @@ final class RegisterColumns {
                             isAddress(found) || !OTHER_PEOPLE.matcher(words).find())
                     .orElse(null);
             if (meaning == null) {
-                afterOtherPerson |=
-                        OTHER_PERSON.matcher(ColumnNames.plain(column.header())).find();
+                afterOtherPerson |= namesOtherPerson(column);
             } else if (meaning != Meaning.PHONE
                     || !afterOtherPerson
                     || OWN.matcher(words).find()) {
@@ -118,6 +119,10 @@ final class RegisterColumns {
                 add(column, meaning);
             }
         }
+    }
+
+    static boolean namesOtherPerson(Table.Column column) {
+        return OTHER_PERSON.matcher(ColumnNames.plain(column.header())).find();
     }
 
     private void addNumbered(Table table) {
@@ -163,6 +168,10 @@ final class RegisterColumns {
     /** Returns the columns of the address whose header stands twice. The people beside them live in other flats. */
     List<Table.Column> twice() {
         return twice;
+    }
+
+    ResidenceColumns residence() {
+        return residence;
     }
 
     static boolean isHeader(String text) {

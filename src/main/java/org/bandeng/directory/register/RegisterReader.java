@@ -256,7 +256,10 @@ final class RegisterReader {
                         findings.add(Kind.OTHER_ROW, sheet, skipped.row().number(), ""));
         for (Table.Column column : table.columns()) {
             Meaning meaning = columns.all().get(column);
-            if ((meaning == null || meaning == Meaning.REMARK) && table.hasValues(column) && !keys.isKey(column)) {
+            if ((meaning == null || meaning == Meaning.REMARK)
+                    && table.hasValues(column)
+                    && !keys.isKey(column)
+                    && !columns.residence().isRead(column)) {
                 findings.add(
                         meaning == null ? Kind.OTHER_COLUMN : Kind.REMARK_COLUMN,
                         sheet,

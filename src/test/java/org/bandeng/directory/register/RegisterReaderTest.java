@@ -310,4 +310,46 @@ class RegisterReaderTest {
     void aNumberWithoutANameMovesOutToo() {
         assertThat(lines(read("房号,电话,迁出时间\n3-2-101,13800000001,2025-03-01"))).containsExactly("翠竹苑3号楼2单元101");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            配偶情况 | 已故
+            户籍状态 | 迁出
+            租户情况 | 已退租
+            儿子 | 搬走
+            房屋状态 | 已退租
+            备注 | 去世
+            状态（配偶） | 已故
+            迁出时间（户口） | 2020-03-01
+            配偶姓名,是否去世 | 李四,是
+            车位,状态 | B23,已退租
+            """)
+    void anUnclearColumnRemovesOnlyIfChosen(String headers, String cells) {
+        String file = "房号,姓名,%s\n3-2-101,张三,%s".formatted(headers, cells);
+
+        assertThat(read(file).people()).isEqualTo(1);
+        assertThat(findings.notes()).extracting(Findings.Finding::kind).contains(Kind.MAYBE_GONE);
+
+        choices = new ColumnChoices(choices.questions().stream()
+                .flatMap(question -> question.options().stream())
+                .filter(option -> option.meaning().equals("GONE"))
+                .map(ColumnChoices.Option::value)
+                .toList());
+        assertThat(read(file).people()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            房号,姓名,居住状态,配偶情况¶3-2-101,张三,在住,已故¶,李四,已搬走,
+            房号,业主,租户姓名,状态¶3-2-101,张三,,已搬走
+            房号,业主,租户姓名¶3-2-101,张三,已退租
+            房号,本人,,配偶,¶,姓名,电话,姓名,是否去世¶3-2-101,张三,,,是
+            """)
+    void anotherPersonsStatusKeepsTheResident(String file) {
+        assertThat(lines(read(file.replace('¶', '\n'))))
+                .singleElement()
+                .asString()
+                .contains("张三")
+                .doesNotContain("李四", "已");
+    }
 }

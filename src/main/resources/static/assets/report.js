@@ -11,8 +11,62 @@ function fill(field, text) {
 on('change', '#words, #report-words', async ({ form, value }) => {
   const suggested = await (await request(`/inbox/report-suggestion?${new URLSearchParams({ words: [...value].slice(0, 200).join('') })}`)).json();
   for (const [name, text] of Object.entries(suggested)) {
-    if (text && isFree(form.elements[name])) { Object.assign(form.elements[name], { value: text, fromRegister: '' }); }
+    if (text && isFree(form.elements[name])) { Object.assign(form.elements[name], { value: text, fromRegister: '', suggested: text }); }
   }
+  form.usualCategory = suggested.category;
+  fitCategory(form);
+});
+
+// The categories know no fainting or fire, so their guess would mislead whoever gets the alarm.
+function fitCategory(form) {
+  const { category, urgent } = form.elements;
+  if (category.value && category.value !== category.suggested) { return; }
+  category.suggested = urgent.checked && !one('.danger-card', form).hidden ? 'emergency' : form.usualCategory ?? '';
+  category.value = category.suggested;
+}
+
+// The check does not wait for a pause, because a clerk types for as long as the caller speaks.
+async function watchForDanger(form) {
+  if (!form.elements.warned || form.checking) { return; }
+  form.checking = true;
+  try {
+    while (form.isConnected && form.elements.words.value !== (form.checkedWords ?? '')) {
+      const body = new URLSearchParams(new FormData(form));
+      const words = form.elements.words.value;
+      const answer = await (await request('/inbox/report-danger', { method: 'POST', body })).text();
+      form.checkedWords = words;
+      showDanger(form, JSON.parse(answer || '{}'));
+      await new Promise(done => { setTimeout(done, 400); });
+    }
+  } finally {
+    form.checking = false;
+  }
+}
+
+// The clerk's own tick stays. So does their empty box, until the words tell of another danger.
+function showDanger(form, { kind, alarm, advice = '' }) {
+  const { urgent, warned } = form.elements;
+  const card = one('.danger-card', form);
+  card.hidden = !advice;
+  one('[data-alarm]', card).hidden = !alarm;
+  one('[data-doubt]', card).hidden = alarm;
+  one('.lines', card).textContent = advice;
+  if (alarm && kind !== warned.value) {
+    warned.value = kind;
+    if (!urgent.checked) { Object.assign(urgent, { checked: true, byDanger: true }); }
+  } else if (!alarm && urgent.byDanger) {
+    warned.value = '';
+    Object.assign(urgent, { checked: false, byDanger: false });
+  }
+  fitCategory(form);
+}
+
+on('input', 'form', watchForDanger);
+// A form that comes back with its unsent words has lost its card.
+on('focusin', 'form', watchForDanger);
+on('change', '[name=urgent]', box => {
+  box.byDanger = false;
+  if (box.form?.elements.warned) { fitCategory(box.form); }
 });
 
 let timer;

@@ -54,7 +54,9 @@ public class ResidentTicketService {
     }
 
     public Mono<String> relocate(Ticket ticket, String words) {
-        return repair(ticket, () -> repairs.relocate(ticket, words).map(moved -> moved ? "moved" : "not-moved"));
+        Supplier<Mono<String>> move = () -> repairs.relocate(ticket, words).map(moved -> moved ? "moved" : "not-moved");
+        // An emergency is registered even without a place, which then follows.
+        return ticket.status().isOpen() && ticket.placeText().isEmpty() ? change(ticket, move) : repair(ticket, move);
     }
 
     public Mono<String> recategorize(Ticket ticket, String words) {

@@ -10,7 +10,10 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.portal.SignedLinkService;
+import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.chat.SiteAlarms;
+import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.routing.Referral;
 import org.bandeng.ticket.routing.ReferralService;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +40,7 @@ class OutsidePartyController {
 
     private final SignedLinkService links;
     private final ReferralService referrals;
+    private final SiteAlarms alarms;
     private final PlaceRepository places;
     private final OfficeSettings office;
     private final ChangeFeed live;
@@ -65,12 +69,28 @@ class OutsidePartyController {
         String words = Markup.strip(Objects.requireNonNullElse(form.words(), ""))
                 .replaceAll("[\\p{Cntrl}&&[^\\n]]", "")
                 .strip();
+        Mono<String> answered = Mono.defer(() -> save(token, words, form.done() != null, response, model));
+        return Mono.justOrEmpty(links.referralOf(token))
+                .flatMap(referrals::find)
+                .filter(found -> found.referral().takesAnswers())
+                .flatMap(found -> alarms.raise(
+                        found.ticket(),
+                        WebComments.normalize(words),
+                        form.done() != null,
+                        found.referral().party(),
+                        Actor.SYSTEM))
+                .doOnNext(alarm -> model.addAttribute("alarm", alarm).addAttribute("next", "/r/referrals/" + token))
+                .flatMap(alarm -> answered.thenReturn("portal/alarm"))
+                .switchIfEmpty(answered);
+    }
+
+    private Mono<String> save(String token, String words, boolean done, ServerHttpResponse response, Model model) {
         if (words.isEmpty() || words.length() > MAX_ANSWER_LENGTH) {
             model.addAttribute("rejected", words);
             return page(token, response, model);
         }
         return Mono.justOrEmpty(links.referralOf(token))
-                .flatMap(id -> referrals.answer(id, words, form.done() != null))
+                .flatMap(id -> referrals.answer(id, words, done))
                 .delayUntil(ticket -> live.publish(ticket.resident()))
                 .map(ticket -> "redirect:/r/referrals/" + token)
                 .switchIfEmpty(Mono.defer(() -> page(token, response, model)));

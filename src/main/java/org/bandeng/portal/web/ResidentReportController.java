@@ -66,8 +66,8 @@ class ResidentReportController {
             return Mono.just(redisplayForm("old", words, where, exchange, model));
         }
         return currentResident(exchange)
-                .flatMap(resident -> reports.hasLocation(resident, words, where)
-                        .flatMap(somewhere -> somewhere
+                .flatMap(resident -> reports.isComplete(resident, words, where)
+                        .flatMap(complete -> complete
                                 ? pictures.store(resident.id(), picture)
                                         .flatMap(kept -> reports.open(resident, words, where, kept.id())
                                                 .map(ticket -> redirectToTicket(ticket, kept.unfit())))

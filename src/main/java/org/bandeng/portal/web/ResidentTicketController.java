@@ -144,10 +144,12 @@ class ResidentTicketController {
     @PostMapping("/r/t/{token}/rating")
     Mono<String> rate(@PathVariable String token, @ModelAttribute RatingForm mark) {
         Integer score = mark.score();
-        if (score == null || score < 1 || score > 5) {
-            return Mono.just(redirectToTicket(token, "no-mark"));
-        }
-        return changeTicket(token, ticket -> changes.rate(ticket, score, mark.words()));
+        return changeWithRemark(
+                token,
+                WebComments.normalize(mark.words()),
+                ticket -> score == null || score < 1 || score > 5
+                        ? Mono.just("no-mark")
+                        : changes.rate(ticket, score, mark.words()));
     }
 
     @PostMapping("/r/t/{token}/words")
@@ -199,9 +201,7 @@ class ResidentTicketController {
         if (words.isEmpty()) {
             return Mono.just(redirectToTicket(token, "no-words"));
         }
-        return findLinkedTicket(token)
-                .flatMap(ticket -> webReports.openIfEmergency(ticket, words, null))
-                .map(emergency -> redirectToTicket(links.token(emergency), "danger"))
+        return openIfEmergency(token, words)
                 .switchIfEmpty(Mono.defer(() -> changeTicket(token, ticket -> change.apply(ticket, words))));
     }
 
@@ -211,12 +211,24 @@ class ResidentTicketController {
     @PostMapping("/r/t/{token}/withdraw")
     Mono<String> withdraw(@PathVariable String token, @ModelAttribute Withdrawal form) {
         String why = WebComments.normalize(form.words());
-        return changeTicket(token, ticket -> changes.withdraw(ticket, why));
+        return changeWithRemark(token, why, ticket -> changes.withdraw(ticket, why));
     }
 
     @PostMapping("/r/t/{token}/restore")
     Mono<String> restore(@PathVariable String token) {
         return changeTicket(token, changes::restore);
+    }
+
+    /** The change is made even if the remark opens an emergency, whose page is then shown. */
+    private Mono<String> changeWithRemark(String token, String remark, Function<Ticket, Mono<String>> change) {
+        Mono<String> changed = Mono.defer(() -> changeTicket(token, change));
+        return openIfEmergency(token, remark).flatMap(changed::thenReturn).switchIfEmpty(changed);
+    }
+
+    private Mono<String> openIfEmergency(String token, String words) {
+        return findLinkedTicket(token)
+                .flatMap(ticket -> webReports.openIfEmergency(ticket, words, null))
+                .map(emergency -> redirectToTicket(links.token(emergency), "danger"));
     }
 
     private Mono<String> changeTicket(String token, Function<Ticket, Mono<String>> change) {

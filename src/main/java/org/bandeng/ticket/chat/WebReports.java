@@ -41,6 +41,7 @@ public class WebReports {
 
     private final PublishedDialogs dialogs;
     private final PlaceRepository places;
+    private final FormDangers dangers;
     private final ResidentRepository residents;
     private final Attachments attachments;
     private final TicketService ticketService;
@@ -49,12 +50,14 @@ public class WebReports {
     private final TransactionalOperator transaction;
     private final Clock clock;
 
-    /** Returns whether the report has a location: in the place field, in the text or as the resident's home. */
-    public Mono<Boolean> hasLocation(Resident resident, String words, String where) {
+    /** Returns whether the report is an emergency or has a location: in the place field, in the text or as the resident's home. */
+    public Mono<Boolean> isComplete(Resident resident, String words, String where) {
         return places.directory()
                 .map(directory -> !where.isEmpty()
                         || resident.home() != null
-                        || dialogs.release().placeIn(words, directory).named());
+                        || dialogs.release().placeIn(words, directory).named())
+                .flatMap(located ->
+                        located ? Mono.just(true) : dangers.alarmIn(words).hasElement());
     }
 
     /**
@@ -66,7 +69,9 @@ public class WebReports {
      */
     public Mono<Ticket> open(Resident resident, String words, String where, @Nullable Long picture) {
         return places.directory()
-                .map(directory -> newTicket(resident, words, where, directory))
+                .zipWith(
+                        dangers.alarmIn(words).hasElement(),
+                        (directory, urgent) -> newTicket(resident, words, where, urgent, directory))
                 .flatMap(newTicket -> transaction.transactional(residents
                         .lock(resident.id())
                         .thenMany(tickets.reportedBy(resident.id(), 1))
@@ -84,18 +89,22 @@ public class WebReports {
     /** Opens an emergency for a comment that calls for help. Returns empty for any other comment, or if the ticket is that emergency. */
     public Mono<Ticket> openIfEmergency(Ticket commented, String words, @Nullable Long picture) {
         DialogRelease release = dialogs.release();
-        if (commented.urgent() && commented.status().isOpen()
-                || release.understanding().detectEmergency(words, 0).isEmpty()) {
+        if (commented.urgent() && commented.status().isOpen()) {
             return Mono.empty();
         }
-        return residents
-                .find(commented.resident())
+        return dangers.alarmIn(words)
+                .flatMap(danger -> residents.find(commented.resident()))
                 .zipWith(places.directory())
                 .flatMap(found -> open(
                         found.getT1(),
                         words,
                         release.placeIn(words, found.getT2()).named() ? "" : commented.placeText(),
                         picture));
+    }
+
+    /** Opens an emergency for words on a page that has no ticket. Returns empty if they do not call for help. */
+    public Mono<Ticket> openIfEmergency(Resident writer, String words) {
+        return dangers.alarmIn(words).flatMap(danger -> open(writer, words, "", null));
     }
 
     private boolean isDuplicate(Ticket last, NewTicket newTicket) {
@@ -117,12 +126,12 @@ public class WebReports {
                 : attachments.addFromPage(resident.id(), ticket.id().value(), "image", "", picture);
     }
 
-    private NewTicket newTicket(Resident resident, String words, String where, PlaceDirectory directory) {
+    private NewTicket newTicket(
+            Resident resident, String words, String where, boolean urgent, PlaceDirectory directory) {
         DialogRelease release = dialogs.release();
         Optional<HomeAddress> home = HomeAddress.at(resident.home(), resident.homeRoom(), directory);
         Analysis analysis = release.understanding()
                 .understand(words, directory, home.map(HomeAddress::place).orElse(null), LocalDateTime.now(clock));
-        boolean urgent = !analysis.alarm().isEmpty();
         Script script =
                 urgent ? release.scripts().forEvent("emergency").orElseThrow() : mostLikelyScript(release, analysis);
         TypedPlace place = where.isEmpty()

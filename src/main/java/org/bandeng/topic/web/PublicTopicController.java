@@ -14,7 +14,9 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.poll.PollRepository;
 import org.bandeng.poll.PollService;
 import org.bandeng.portal.ResidentLoginService;
+import org.bandeng.portal.SignedLinkService;
 import org.bandeng.ticket.chat.WebComments;
+import org.bandeng.ticket.chat.WebReports;
 import org.bandeng.topic.Participant;
 import org.bandeng.topic.ParticipantRepository;
 import org.bandeng.topic.Topic;
@@ -52,6 +54,8 @@ class PublicTopicController {
     private final ResidentLoginService login;
     private final ResidentRepository residents;
     private final PlaceRepository places;
+    private final WebReports reports;
+    private final SignedLinkService links;
     private final Times times;
 
     /** What a resident sends: a vote for a poll, a reply to the invitation, a mark, or a reason. */
@@ -119,13 +123,23 @@ class PublicTopicController {
     Mono<String> answer(@PathVariable long id, @ModelAttribute Answer answer, ServerWebExchange exchange) {
         return resident(exchange)
                 .filter(resident -> login.matchesFormToken(exchange, String.valueOf(answer.token)))
-                .flatMap(resident -> topics.find(id)
-                        .filter(Topic::isPublic)
-                        .flatMap(topic -> answer.poll == null
-                                ? say(topic, resident, answer)
-                                : vote(answer.poll, resident, answer)))
-                .defaultIfEmpty("refused")
-                .map(said -> "redirect:/r/topics/" + id + "?said=" + said);
+                // A call for help is no opinion, so it is not published.
+                .flatMap(resident -> reports.openIfEmergency(resident, WebComments.normalize(answer.words))
+                        .map(emergency -> "redirect:/r/t/" + links.token(emergency) + "?said=danger")
+                        .switchIfEmpty(
+                                Mono.defer(() -> take(id, resident, answer)).map(said -> redirect(id, said))))
+                .defaultIfEmpty(redirect(id, "refused"));
+    }
+
+    private Mono<String> take(long id, Resident resident, Answer answer) {
+        return topics.find(id)
+                .filter(Topic::isPublic)
+                .flatMap(topic ->
+                        answer.poll == null ? say(topic, resident, answer) : vote(answer.poll, resident, answer));
+    }
+
+    private static String redirect(long id, String said) {
+        return "redirect:/r/topics/" + id + "?said=" + said;
     }
     /** The form says all: an option without a tick is rejected. */
     private Mono<String> vote(long poll, Resident resident, Answer answer) {

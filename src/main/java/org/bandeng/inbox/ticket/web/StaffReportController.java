@@ -21,7 +21,9 @@ import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.chat.FormDangers;
 import org.bandeng.ticket.chat.TypedPlace;
+import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.staff.Mentions;
 import org.bandeng.ui.Form;
 import org.springframework.stereotype.Controller;
@@ -47,6 +49,7 @@ class StaffReportController {
     private final TransactionalOperator transaction;
     private final PhoneContacts phoneContacts;
     private final RegisterLookup register;
+    private final FormDangers dangers;
     private final StaffRepository staff;
     private final CorrectionOptions corrections;
     private final PlaceRepository places;
@@ -70,6 +73,13 @@ class StaffReportController {
                 .map(place -> new Suggestion(corrections.categoryOf(words), place));
     }
 
+    /** Answers with no body if the words tell of no danger. A long report would not fit into the address of a GET. */
+    @PostMapping("/inbox/report-danger")
+    @ResponseBody
+    Mono<FormDangers.Danger> danger(Form form) {
+        return dangers.find(WebComments.normalize(form.value("words")));
+    }
+
     /** A flat in which a caller may live. The name is empty if several people there share the number. */
     record Caller(String name, String place) {}
 
@@ -86,23 +96,33 @@ class StaffReportController {
     /** Opens a ticket. If validation fails, shows the form again with the entered values. */
     @PostMapping("/inbox/report")
     Mono<String> open(Form form, Model model) {
-        return places.directory()
-                .map(directory -> placeOf(form, directory, model))
-                .flatMap(where -> open(form, where, reporter(form)))
+        return checkUrgency(form, model)
+                .flatMap(urgent -> places.directory()
+                        .map(directory -> placeOf(form, urgent, directory, model))
+                        .flatMap(where -> open(form, where, urgent, reporter(form))))
                 .onErrorResume(
                         ValidationException.class,
                         rejected -> Mono.just(page(form, model.addAttribute("problem", rejected.code()))));
     }
 
+    /** An empty box overrules only the danger of which the form has warned. The model gets what a rejected form must show. */
+    private Mono<Boolean> checkUrgency(Form form, Model model) {
+        return dangers.alarmIn(WebComments.normalize(form.value("words")))
+                .doOnNext(danger -> model.addAttribute("danger", danger))
+                .map(danger -> form.has("urgent") || !danger.kind().equals(form.value("warned")))
+                .defaultIfEmpty(form.has("urgent"))
+                .doOnNext(urgent -> model.addAttribute("urgent", urgent));
+    }
+
     /** Returns the typed place. If it fits several compounds, asks for one, unless somebody must go at once. */
-    private String placeOf(Form form, PlaceDirectory directory, Model model) {
+    private String placeOf(Form form, boolean urgent, PlaceDirectory directory, Model model) {
         String typed = form.optional("place", MAX_TEXT_LENGTH);
         List<Place> fitting = dialogs.release().placeIn(typed, directory).places();
         List<String> compounds = compoundsOf(fitting.stream(), directory);
         if (compounds.size() < 2 || compounds.stream().anyMatch(typed::contains)) {
             return typed;
         }
-        if (form.has("compound") || form.has("unsure") || form.has("urgent")) {
+        if (form.has("compound") || form.has("unsure") || urgent) {
             return compounds.contains(form.value("compound")) ? form.value("compound") + typed : typed;
         }
         List<String> own =
@@ -117,11 +137,13 @@ class StaffReportController {
 
     /** Opens a ticket on behalf of a resident who reported the problem to staff. */
     @PostMapping("/inbox/residents/{id}/tickets")
-    Mono<String> openFor(@PathVariable long id, Form form) {
-        return open(form, form.optional("place", MAX_TEXT_LENGTH), Mono.just(new ResidentId(id)));
+    Mono<String> openFor(@PathVariable long id, Form form, Model model) {
+        return checkUrgency(form, model)
+                .flatMap(urgent ->
+                        open(form, form.optional("place", MAX_TEXT_LENGTH), urgent, Mono.just(new ResidentId(id))));
     }
 
-    private Mono<String> open(Form form, String typedPlace, Mono<ResidentId> reporter) {
+    private Mono<String> open(Form form, String typedPlace, boolean urgent, Mono<ResidentId> reporter) {
         String words = Mentions.requireNone(form.optional("words", MAX_TEXT_LENGTH));
         String where = Mentions.requireNone(typedPlace);
         ValidationException.require(form.has("category") && !words.isEmpty() && !where.isEmpty(), "incomplete", "");
@@ -132,8 +154,8 @@ class StaffReportController {
                     TypedPlace place = TypedPlace.read(where, dialogs.release(), directory);
                     ValidationException.require(form.scope().contains(place.id()), "elsewhere", "");
                     boolean today = dialogs.release().cannotWait(words, directory, LocalDate.now(clock));
-                    return reporter.map(id -> new NewTicket(
-                            id, category, title, words, words, place.id(), place.text(), form.has("urgent"), today));
+                    return reporter.map(id ->
+                            new NewTicket(id, category, title, words, words, place.id(), place.text(), urgent, today));
                 })
                 .flatMap(ticket ->
                         ticketService.open(ticket, Actor.staff(form.user().id())))

@@ -18,6 +18,7 @@ import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketTaskService;
+import org.bandeng.ticket.chat.FormDangers;
 import org.bandeng.ticket.staff.Mentions;
 import org.bandeng.ticket.survey.SurveyService;
 import org.bandeng.ui.Form;
@@ -44,6 +45,7 @@ class TicketRelationController {
     private final TicketRepository tickets;
     private final SurveyService surveys;
     private final CorrectionOptions corrections;
+    private final FormDangers dangers;
     private final TransactionalOperator transaction;
 
     @PostMapping("/merge")
@@ -97,15 +99,17 @@ class TicketRelationController {
         String category = form.value("category");
         String title = corrections.titleOf(category);
         return tickets.byNumber(number)
-                .map(first -> new NewTicket(
-                        first.resident(),
-                        category,
-                        title,
-                        words,
-                        words,
-                        first.place(),
-                        first.placeText(),
-                        first.urgent()))
+                .zipWith(
+                        dangers.alarmIn(words).hasElement(),
+                        (first, danger) -> new NewTicket(
+                                first.resident(),
+                                category,
+                                title,
+                                words,
+                                words,
+                                first.place(),
+                                first.placeText(),
+                                first.urgent() || danger))
                 .flatMap(second ->
                         showAfter(relations.split(number, second, form.user().id())));
     }

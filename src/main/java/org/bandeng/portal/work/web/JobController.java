@@ -18,6 +18,8 @@ import org.bandeng.portal.WorkLinkService;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.chat.SiteAlarms;
+import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.routing.Routing;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
@@ -45,10 +47,12 @@ class JobController {
 
     private static final int DAYS_TO_CHOOSE = 14;
     private static final String BY_LINK = "signed link";
+    private static final String ALARM = "alarm";
 
     private final WorkLinkService links;
     private final JobViews views;
     private final JobActions actions;
+    private final SiteAlarms alarms;
     private final LeaveRepository leaves;
     private final MediaService media;
     private final AuditLog audit;
@@ -68,7 +72,7 @@ class JobController {
             @PathVariable String token, @PathVariable String number, ServerWebExchange exchange, Model model) {
         return find(token, number)
                 .flatMap(holder -> show(token, holder, exchange, model))
-                .switchIfEmpty(links.verify(token).map(holder -> redirect(token, holder.ticket(), "gone")))
+                .switchIfEmpty(links.verify(token).map(holder -> "redirect:" + pageOf(token, holder.ticket(), "gone")))
                 .switchIfEmpty(ended(exchange.getResponse(), model));
     }
 
@@ -99,9 +103,16 @@ class JobController {
             Model model) {
         return find(token, number)
                 .flatMap(holder -> read(holder, exchange))
+                .delayUntil(request -> alarms.raise(
+                                request.ticket(),
+                                WebComments.normalize(request.field("words")),
+                                action.equals("resolve"),
+                                request.member().name(),
+                                request.actor())
+                        .doOnNext(alarm -> model.addAttribute(ALARM, alarm)))
                 .flatMap(request -> actions.perform(action, request)
                         .delayUntil(said -> audit(action, request, exchange))
-                        .map(said -> redirect(token, request.ticket(), said))
+                        .map(said -> afterAction(pageOf(token, request.ticket(), said), model))
                         .onErrorResume(ValidationException.class, refused -> {
                             model.addAttribute("problem", refused.code())
                                     .addAttribute("refused", action)
@@ -109,6 +120,12 @@ class JobController {
                             return Mono.empty();
                         }))
                 .switchIfEmpty(Mono.defer(() -> page(token, number, exchange, model)));
+    }
+
+    /** The card gets a page of its own, because the link to a declined job no longer works. */
+    private static String afterAction(String next, Model model) {
+        model.addAttribute("next", next);
+        return model.containsAttribute(ALARM) ? "portal/alarm" : "redirect:" + next;
     }
 
     /** All other actions are in the ticket's history, and use nothing from the register. */
@@ -186,7 +203,7 @@ class JobController {
                 .toList();
     }
 
-    private static String redirect(String token, Ticket ticket, String said) {
-        return "redirect:%s%s/%s?said=%s".formatted(WorkLinkService.PAGE, token, ticket.number(), said);
+    private static String pageOf(String token, Ticket ticket, String said) {
+        return "%s%s/%s?said=%s".formatted(WorkLinkService.PAGE, token, ticket.number(), said);
     }
 }

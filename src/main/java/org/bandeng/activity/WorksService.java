@@ -68,6 +68,8 @@ public class WorksService implements TicketListener, JobHandler {
     public Mono<Void> link(Activity works, Ticket ticket) {
         boolean quiet = works.mustBeQuiet(LocalDateTime.ofInstant(ticket.openedAt(), clock.getZone()));
         Notice complaint = notices.notice("works-complaint", works)
+                // By this, the push is erased with the resident.
+                .with("sender", ticket.resident().value())
                 .with("text", PersonalData.anonymize(ticket.words().isEmpty() ? ticket.title() : ticket.words()))
                 .with("ticket.number", ticket.number())
                 .with("note", quiet ? works.noiseHours() : "")

@@ -104,6 +104,14 @@ public class TopicNotifications {
         return notifications.text(notice("poster-meeting", topic));
     }
 
+    /** The line that shows an offer to the parties. */
+    public static Notice lineOf(TopicEntry offer) {
+        return Notice.of("negotiation-offer-line")
+                .with("name", offer.author())
+                .with("count", offer.round())
+                .with("text", offer.content());
+    }
+
     public static ChatQuestion newsOf(Topic topic) {
         return ChatQuestion.of(ChatQuestion.Type.NONE, NEWS, topic.id()).withContext(topic.keywords());
     }

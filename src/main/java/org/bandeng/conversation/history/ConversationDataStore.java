@@ -25,9 +25,6 @@ class ConversationDataStore implements PersonalDataStore {
                 "delete from conversation_fallback where resident_id = $1",
                 "delete from dialog_turn where resident_id = $1",
                 "delete from unreadable where message_id in (select id from message where resident_id = $1)",
-                """
-                update message set content = '', facts = '{}' where notice = 'notice-remark' and facts ->> 'sender' = $1::bigint::text
-                and exists (select from message where resident_id = $1 and subject is not null)""",
                 "delete from message where resident_id = $1",
                 "update message set media_id = null where media_id in (select id from media where resident_id = $1)");
     }

@@ -62,7 +62,7 @@ class CarOwnerCommands implements ChatFeature {
                 .filter(answer -> car.length == 2)
                 .filterWhen(answer -> wasAskedLately(context.sender(), arguments.number()))
                 .filterWhen(answer -> hasNoEmergency(context.sender()))
-                .flatMap(answer -> note(new TicketId(Long.parseLong(car[0])), car[1], answer.words())
+                .flatMap(answer -> note(new TicketId(Long.parseLong(car[0])), car[1], answer.words(), context.sender())
                         .map(thanks -> thanks.with(ChatCommand.FORWARD, answer.rest())));
     }
 
@@ -79,7 +79,7 @@ class CarOwnerCommands implements ChatFeature {
                 .all(ticket -> !ticket.urgent() || !ticket.status().isOpen());
     }
 
-    private Mono<Notice> note(TicketId id, String endOfPlate, String words) {
+    private Mono<Notice> note(TicketId id, String endOfPlate, String words, ResidentId owner) {
         Notice text = Notice.of("move-car-answered").with("name", endOfPlate).with("text", words);
         TicketCommand note = TicketCommand.of(
                 TicketAction.NOTE, Actor.SYSTEM, texts.render(text).text());
@@ -88,7 +88,7 @@ class CarOwnerCommands implements ChatFeature {
                 .filter(ticket -> ticket.allows(TicketAction.NOTE))
                 .next()
                 .flatMap(ticket -> ticketService.change(ticket.number(), note.inPrivate()))
-                .delayUntil(noted -> news.send(id, noted, note.note()))
+                .delayUntil(noted -> news.send(id, noted, note.note(), owner))
                 .delayUntil(noted -> jobs.schedule(
                         MoveRequestService.REFRESH, noted.resident().value(), clock.instant()))
                 .map(noted -> Notice.of("move-car-thanks"))

@@ -168,7 +168,7 @@ public class MoveRequestService implements JobHandler {
 
     private Mono<Void> reportFailure(MoveRequest request, Ticket ticket) {
         Notice failure = Notice.of("work-car-unreached").with("name", request.endOfPlate());
-        return news.send(request.ticket(), ticket, notifications.text(failure));
+        return news.send(request.ticket(), ticket, notifications.text(failure), null);
     }
 
     private TicketCommand note(String name, Ticket ticket, MoveRequest request) {

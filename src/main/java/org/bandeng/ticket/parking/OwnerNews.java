@@ -3,6 +3,7 @@ package org.bandeng.ticket.parking;
 import java.time.Clock;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.notification.Outbox;
@@ -13,6 +14,7 @@ import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.chat.TicketFormatter;
 import org.bandeng.ticket.notification.TicketViewers;
 import org.bandeng.ticket.staff.Mentions;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -37,8 +39,9 @@ class OwnerNews {
      * Alerts them in the inbox and on the phone.
      *
      * @param askedOn the ticket of the request, which may since have been merged into {@code ticket}
+     * @param quoted the owner whose words the news quotes; the push is erased with them
      */
-    Mono<Void> send(TicketId askedOn, Ticket ticket, String news) {
+    Mono<Void> send(TicketId askedOn, Ticket ticket, String news, @Nullable ResidentId quoted) {
         return requests.askers(askedOn)
                 .concatWith(Mono.justOrEmpty(ticket.assignee()))
                 .distinct()
@@ -46,17 +49,20 @@ class OwnerNews {
                 .flatMapIterable(waiting -> waiting)
                 .concatMap(staff::find)
                 .filterWhen(member -> viewers.visibilityOf(member).map(visibility -> visibility.mayWorkOn(ticket)))
-                .concatMap(member ->
-                        mentions.save(ticket.id(), member.id(), clock.instant()).then(push(member, ticket, news)))
+                .concatMap(member -> mentions.save(ticket.id(), member.id(), clock.instant())
+                        .then(push(member, ticket, news, quoted)))
                 .then();
     }
 
     /** A colleague who is the blocked driver gets nothing of the owner's in their chat. */
-    private Mono<Void> push(StaffMember member, Ticket ticket, String news) {
+    private Mono<Void> push(StaffMember member, Ticket ticket, String news, @Nullable ResidentId quoted) {
         Map<String, String> facts = formatter.notificationVariables(ticket);
         facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
         facts.put("time", formatter.timestamp(clock.instant()));
         facts.put("note", news);
+        if (quoted != null) {
+            facts.put("sender", String.valueOf(quoted.value()));
+        }
         String text = dialogs.notices().render("work-car-owner", facts);
         return Mono.justOrEmpty(member.recipient())
                 .filter(recipient -> !recipient.equals(ticket.resident()))

@@ -116,6 +116,8 @@ public class VolunteerService implements TicketListener {
                 .flatMap(assignee -> notifications.sendToStaff(
                         assignee,
                         notice("volunteer-news", ticket)
+                                // By this, the push is erased with the volunteer.
+                                .with("sender", own.residentId().value())
                                 .with("note", note)
                                 .with("ticket.number", ticket.number())
                                 .with("ticket.place", ticket.placeText())

@@ -113,10 +113,7 @@ class PartyStatements {
         return topics.entries(topic.id(), TopicEntry.Kind.OFFER)
                 .collectMap(
                         TopicEntry::author,
-                        offer -> notifications.text(Notice.of("negotiation-offer-line")
-                                .with("name", offer.author())
-                                .with("count", offer.round())
-                                .with("text", offer.content())),
+                        offer -> notifications.text(TopicNotifications.lineOf(offer)),
                         LinkedHashMap::new)
                 .map(offers -> notices.notice(notice, topic).with("list", offers.values()));
     }

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.directory.register.RegisterColumns.Meaning;
 import org.bandeng.spreadsheet.CellText;
@@ -66,10 +67,15 @@ final class ResidenceColumns {
         return !ownGroup
                 || table.columns().stream()
                         .filter(each -> each.index() > name && each.index() <= column.index())
-                        .anyMatch(each -> RegisterColumns.namesOtherPerson(each)
-                                || OTHER_SUBJECT
-                                        .matcher(CellText.fold(each.header()))
-                                        .find());
+                        .anyMatch(each -> changesSubject(each, column));
+    }
+
+    /** After 户籍状态, a bare 迁出时间 is unclear. 居住状态 is so only after another person's name. */
+    private static boolean changesSubject(Table.Column earlier, Table.Column status) {
+        Matcher subject = OTHER_SUBJECT.matcher(CellText.fold(earlier.header()));
+        boolean explicit = !earlier.equals(status)
+                && (status.header().contains("住") || status.header().contains("本人"));
+        return RegisterColumns.namesOtherPerson(earlier) || (explicit ? subject.matches() : subject.find());
     }
 
     /** A status after a list of the family is that of the whole row. After any other name, it is that person's. */

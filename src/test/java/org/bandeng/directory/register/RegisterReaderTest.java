@@ -322,6 +322,8 @@ class RegisterReaderTest {
             状态（配偶） | 已故
             迁出时间（户口） | 2020-03-01
             配偶姓名,是否去世 | 李四,是
+            配偶,居住状态 | 李四,已故
+            户籍地,迁出时间 | 南京,2020-03-01
             车位,状态 | B23,已退租
             """)
     void anUnclearColumnRemovesOnlyIfChosen(String headers, String cells) {
@@ -341,6 +343,7 @@ class RegisterReaderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             房号,姓名,居住状态,配偶情况¶3-2-101,张三,在住,已故¶,李四,已搬走,
+            房号,姓名,配偶情况,居住状态¶3-2-101,张三,已故,在住¶,李四,,已搬走
             房号,业主,租户姓名,状态¶3-2-101,张三,,已搬走
             房号,业主,租户姓名¶3-2-101,张三,已退租
             房号,本人,,配偶,¶,姓名,电话,姓名,是否去世¶3-2-101,张三,,,是

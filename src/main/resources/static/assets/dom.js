@@ -29,7 +29,7 @@ export function toast(...content) {
 
 /** Fetches a part of the inbox. The header keeps the login from returning to that part. */
 export async function request(url, options) {
-  const response = await fetch(url, { ...options, headers: { 'HX-Request': 'true' } });
+  const response = await fetch(url, { ...options, headers: { ...options?.headers, 'HX-Request': 'true' } });
   const ended = response.headers.has('HX-Redirect') || new URL(response.url).pathname === '/login';
   if (ended) { one('#ended').hidden = false; }
   if (ended || !response.ok) { throw new Error(`${url} answered ${response.status}`, { cause: response.status }); }

@@ -31,9 +31,8 @@ async function watchForDanger(form) {
   form.checking = true;
   try {
     while (form.isConnected && form.elements.words.value !== (form.checkedWords ?? '')) {
-      const body = new URLSearchParams(new FormData(form));
       const words = form.elements.words.value;
-      const answer = await (await request('/inbox/report-danger', { method: 'POST', body })).text();
+      const answer = await (await request('/inbox/report-danger', { cache: 'no-store', headers: { 'Report-Words': encodeURIComponent(words) } })).text();
       form.checkedWords = words;
       showDanger(form, JSON.parse(answer || '{}'));
       await new Promise(done => { setTimeout(done, 400); });

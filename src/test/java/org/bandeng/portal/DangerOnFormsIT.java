@@ -67,6 +67,11 @@ class DangerOnFormsIT extends TownStories {
     void theClerkSeesTheCardAndOverrulesIt() {
         try (Browser desk = Browser.open(Browser.DESKTOP)) {
             desk.go(program.address() + REPORT).logIn("admin");
+            // The longest report must fit into the request.
+            desk.fill("#words", "。".repeat(490));
+            desk.type("#words", GAS);
+            desk.awaitWords(".danger-card", "119");
+            desk.fill("#words", "");
             desk.type("#words", TRAPPED);
             desk.awaitWords(".danger-card", "扒门");
             assertThat(desk.find("#report-form [name=urgent]").isSelected()).isTrue();

@@ -1,5 +1,7 @@
 package org.bandeng.inbox.ticket.web;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
@@ -32,6 +34,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 import reactor.core.publisher.Mono;
@@ -73,11 +76,14 @@ class StaffReportController {
                 .map(place -> new Suggestion(corrections.categoryOf(words), place));
     }
 
-    /** Answers with no body if the words tell of no danger. A long report would not fit into the address of a GET. */
-    @PostMapping("/inbox/report-danger")
+    /** Answers with no body if the words tell of no danger. They come in a header, because an address is too short and stands in a proxy's log. */
+    @GetMapping("/inbox/report-danger")
     @ResponseBody
-    Mono<FormDangers.Danger> danger(Form form) {
-        return dangers.find(WebComments.normalize(form.value("words")));
+    Mono<FormDangers.Danger> danger(@RequestHeader(name = "Report-Words", defaultValue = "") String encoded) {
+        return Mono.fromCallable(() -> URLDecoder.decode(encoded, StandardCharsets.UTF_8))
+                .onErrorComplete(IllegalArgumentException.class)
+                .map(WebComments::normalize)
+                .flatMap(dangers::find);
     }
 
     /** A flat in which a caller may live. The name is empty if several people there share the number. */

@@ -9,3 +9,18 @@ work-no-longer-yours: 编号 {ticket.number}（{ticket.title}，{ticket.place}�
 label-present-state: 最新情况：
 label-work-present-state: 最新情况：
 label-reply: 给您留言：
+# 没有模板时，给同事的消息：积下的合成一条发；五条里的最后一条留给新的急事，第四条后面加上 held-from-now。
+held-summary: |-
+  这 {count} 条之前没能发给您。要接单，回复“接单”加编号；手上的单，回复“我的任务”看。
+
+  {list}
+held-from-now: （微信限制条数。请打字回一句话，后面的消息才发得过来，点按钮不算。）
+# 给同事的急事消息，开头写是什么危险（急救卡的名字）。轻生、被打这类事，对不办这一单的同事只说 alarm-personal。
+alarm-hazard: 【{text}】
+alarm-personal: 有人需要帮助
+alarm-unconfirmed: 【可能有危险】
+# 居民没说在哪里时写的地点。冒号前面不超过四个字，模板消息里才不会被截掉。
+alarm-at-home: 登记住址：{text}
+alarm-at-latest: 上次报修：{text}
+alarm-no-place: 居民还没说在哪里
+alarm-ask-place: 地点请问派单员

@@ -49,11 +49,13 @@ public class DeliveryAttemptRepository {
     /**
      * Atomically consumes one message of the route's quota and records the start of an attempt.
      *
+     * @param leavesLast whether the last customer-service message is kept for an alarm
      * @return the attempt's id; empty if the quota is used up
      */
-    Mono<Long> begin(PendingMessage message, DeliveryRoute route) {
-        Mono<Long> attempt = messageQuota
-                .consume(message.resident(), route)
+    Mono<Long> begin(PendingMessage message, DeliveryRoute route, boolean leavesLast) {
+        Mono<Long> attempt = (leavesLast ? messageQuota.hasExactly(1, message.resident()) : Mono.just(false))
+                .filter(last -> !last)
+                .flatMap(any -> messageQuota.consume(message.resident(), route))
                 .filter(taken -> taken)
                 .flatMap(taken -> queue.beginAttempt(message, route));
         boolean hasQuota = route.channel() == Channel.SERVICE || route.channel() == Channel.SUBSCRIBE;

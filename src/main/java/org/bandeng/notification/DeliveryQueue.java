@@ -52,7 +52,10 @@ class DeliveryQueue {
 
     private static final String CLAIM_URGENT = CLAIM.formatted("d.urgent order by d.due_at");
 
-    /** A message that waits for a paused API lets a new one try once, because that one may have another route. */
+    /**
+     * A message that waits for a paused API lets a new one try once, because that one may have another route.
+     * One that has waited lets the urgent messages go first.
+     */
     private static final String CLAIM_ORDINARY = CLAIM.formatted("""
             not d.urgent and not exists (
                 select 1 from delivery earlier where earlier.resident_id = d.resident_id
@@ -60,6 +63,9 @@ class DeliveryQueue {
                     and not (d.channel is null and earlier.status = 'pending' and earlier.attempts > 0 and coalesce((
                         select outcome = 'unavailable' from delivery_attempt
                         where message_id = earlier.message_id order by id desc limit 1), false)))
+            and (d.problem is null or not exists (
+                select 1 from delivery alarm where alarm.resident_id = d.resident_id and alarm.urgent
+                    and alarm.status in ('pending', 'sending') and alarm.due_at <= $1))
             order by d.unasked, d.due_at""");
 
     private static final String RECOVER = """
@@ -125,6 +131,13 @@ class DeliveryQueue {
             Instant now = clock.instant();
             return sql.queryFirst(Long.class, RECOVER, now, now.minus(DEDUPLICATION_WINDOW), MOST_RECOVERIES);
         });
+    }
+
+    /** Gives a claimed urgent message back as an ordinary one. */
+    Mono<Void> makeOrdinary(PendingMessage message) {
+        return sql.execute("""
+                update delivery set urgent = false, status = 'pending', claimed_until = null
+                where message_id = $1 and attempts = $2 and status = 'sending'""", message.messageId(), message.attempt());
     }
 
     Mono<Void> renewLease(PendingMessage message) {

@@ -151,6 +151,20 @@ public class MessageQuota {
         };
     }
 
+    /**
+     * Returns whether so many are left of the five messages that last two days. A tap does not renew them, but what it allows counts
+     * against them. In a transaction, the answer holds until its end.
+     */
+    Mono<Boolean> hasExactly(int left, ResidentId resident) {
+        return sql.queryFirst(
+                        Boolean.class,
+                        "select remaining = $3 from service_window where resident_id = $1 and kind = 'message' and until > $2 for update",
+                        resident,
+                        clock.instant(),
+                        left)
+                .defaultIfEmpty(false);
+    }
+
     /** Refunds the quota of a message that WeChat definitely did not accept. */
     Mono<Boolean> refund(ResidentId resident, DeliveryRoute route) {
         return switch (route.channel()) {

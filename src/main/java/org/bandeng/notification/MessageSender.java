@@ -6,11 +6,13 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.data.StoreTimeouts;
 import org.bandeng.notification.Delivery.Outcome;
+import org.bandeng.notification.HeldSummaries.Summary;
 import org.bandeng.notification.RouteSelector.OpenRoutes;
 import org.bandeng.notification.SendResult.Status;
 import org.bandeng.notification.staff.StaffMessages;
@@ -33,6 +35,9 @@ class MessageSender {
     private final DeliveryQueue queue;
     private final DeliveryAttemptRepository attempts;
     private final RouteSelector routes;
+    private final AlarmReserve alarmReserve;
+    private final HeldSummaries summaries;
+    private final NoticeSource texts;
     private final MessageQuota messageQuota;
     private final HomeVisitTasks homeVisitTasks;
     private final NumberedMenus numberedMenus;
@@ -50,6 +55,7 @@ class MessageSender {
     Mono<Void> send(PendingMessage message) {
         return Mono.defer(() -> lateMessages
                         .check(message)
+                        .filterWhen(this::keepsItsTurn)
                         .map(promises::withLimit)
                         .flatMap(staffMessages::withLink)
                         .timeout(timeouts.delivery()))
@@ -60,6 +66,13 @@ class MessageSender {
                 .then(Mono.defer(() -> live.publish(message.resident())))
                 .doOnError(problem -> log.warn("Sending message {} was interrupted", message.messageId(), problem))
                 .onErrorComplete();
+    }
+
+    /** The held follow-ups of one alarm must not take the messages that another needs, so they go into the summary. */
+    private Mono<Boolean> keepsItsTurn(PendingMessage message) {
+        boolean released = message.urgent() && message.waited() && message.attempt() == 1;
+        return (released ? alarmReserve.appliesTo(message) : Mono.just(false))
+                .flatMap(followUp -> followUp ? queue.makeOrdinary(message).thenReturn(false) : Mono.just(true));
     }
 
     private Mono<SendResult> tryAllRoutes(PendingMessage message) {
@@ -92,15 +105,42 @@ class MessageSender {
 
     /** Makes and records one attempt; empty if the route's quota is used up. */
     private Mono<Outcome> attempt(PendingMessage message, DeliveryRoute route) {
-        return attempts.begin(message, route).timeout(timeouts.delivery()).flatMap(attempt -> Mono.firstWithSignal(
-                        route.equals(DeliveryRoute.WECOM)
-                                ? staffMessages.deliver(message)
-                                : delivery.deliver(message, route),
-                        keepLease(message))
-                .delayUntil(outcome -> attempts.end(attempt, outcome)
-                        .timeout(timeouts.delivery())
-                        .retryWhen(UNTIL_STORE_IS_BACK))
-                .delayUntil(outcome -> correctQuota(message, route, outcome).timeout(timeouts.delivery())));
+        return (route.equals(DeliveryRoute.SERVICE) ? alarmReserve.appliesTo(message) : Mono.just(false))
+                .zipWhen(scarce -> scarce ? sparing(message) : Mono.just(Summary.only(message)))
+                .timeout(timeouts.delivery())
+                .flatMap(prepared -> attempt(prepared.getT2(), route, prepared.getT1()));
+    }
+
+    private Mono<Outcome> attempt(Summary summary, DeliveryRoute route, boolean leavesLast) {
+        PendingMessage message = summary.message();
+        return attempts.begin(message, route, leavesLast)
+                .timeout(timeouts.delivery())
+                .flatMap(attempt -> Mono.firstWithSignal(
+                                route.equals(DeliveryRoute.WECOM)
+                                        ? staffMessages.deliver(message)
+                                        : delivery.deliver(message, route),
+                                keepLease(message))
+                        .delayUntil(outcome -> attempts.end(attempt, outcome)
+                                .then(outcome instanceof Outcome.Sent ? summaries.markSent(summary) : Mono.empty())
+                                .timeout(timeouts.delivery())
+                                .retryWhen(UNTIL_STORE_IS_BACK))
+                        .delayUntil(
+                                outcome -> correctQuota(message, route, outcome).timeout(timeouts.delivery())));
+    }
+
+    /** Joins what has waited. The last message before the reserve asks for a word, which renews the quota. */
+    private Mono<Summary> sparing(PendingMessage message) {
+        return messageQuota
+                .hasExactly(1, message.resident())
+                .filter(last -> !last)
+                .flatMap(any -> summaries.startingWith(message))
+                .zipWhen(
+                        summary -> messageQuota.hasExactly(2, message.resident()),
+                        (summary, asks) -> asks
+                                ? summary.withMessage(summary.message()
+                                        .withText(summary.message().text() + "\n"
+                                                + texts.notices().render("held-from-now", Map.of())))
+                                : summary);
     }
 
     /** Renews the lease until it is cancelled. */

@@ -11,7 +11,7 @@ public interface NoticeTemplates {
     /** The fact that tells notices apart which share a template. Its text is the notice {@code label-NOTICE}. */
     String LABEL = "label";
 
-    /** The fact that stands before the label and says how pressing a job is. */
+    /** The fact that stands before the label and says how pressing a job is, or names the hazard of an alarm. */
     String LABEL_PREFIX = "label.prefix";
 
     /** The fact that every template message to staff carries, whatever fields the template has. */

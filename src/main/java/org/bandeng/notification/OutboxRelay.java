@@ -106,7 +106,8 @@ public class OutboxRelay implements SmartLifecycle {
         return signals.filter(Priority.URGENT::equals)
                 .onBackpressureLatest()
                 .concatMap(signal -> claimAllUrgent().onErrorResume(this::logAndWait), 1)
-                .flatMap(sender::send);
+                // Ordinary messages may have waited for this one.
+                .flatMap(message -> sender.send(message).doOnSuccess(done -> outbox.wake(Priority.NORMAL)));
     }
 
     private Flux<Void> ordinaryLane(Flux<Priority> signals) {

@@ -12,6 +12,9 @@ public interface TicketNoticeReview {
     /** Tells the recipient of a dropped notice the ticket's present state, unless they learn it in another way. */
     Mono<Void> replace(WaitingNotice dropped);
 
+    /** Returns the id of the event that last made a ticket an open emergency; empty if it is none. */
+    Mono<Long> startOfAlarm(long ticketId);
+
     /** Returns whether a ticket's result is still to come for a resident. */
     Mono<Boolean> awaitsResult(ResidentId resident);
 }

@@ -19,7 +19,9 @@ import org.bandeng.conversation.history.DangerQuestions;
 import org.bandeng.data.DueJob;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.notification.Notice;
+import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.notification.NotificationService;
+import org.bandeng.notification.staff.StaffMessages;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.routing.AssignmentPolicy;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +73,10 @@ class DangerQuestionJob {
                 .flatMap(resident -> questions.claim(question).flatMap(words -> {
                     Notice notice = notice(question, resident, words, policy.directory());
                     return recipients(resident, placeOf(words, resident, policy.directory()), policy)
-                            .concatMap(member -> notifications.sendToStaff(member.id(), notice))
+                            .concatMap(member -> notifications.sendToStaff(
+                                    member.id(),
+                                    notice.with(
+                                            StaffMessages.RECIPIENT, member.id().value())))
                             .then();
                 }))
                 .as(transaction::transactional));
@@ -82,11 +87,22 @@ class DangerQuestionJob {
         return Notice.of(NOTICE)
                 .with("text", Excerpt.of(words, MAX_LENGTH))
                 .with("place", home.isEmpty() ? notifications.text(Notice.of("danger-no-home")) : home)
+                .with(NoticeTemplates.LABEL_PREFIX, notifications.text(Notice.of("alarm-unconfirmed")))
+                .with(NoticeTemplates.PLACE, where(words, home, directory))
                 .with("time", TIME.format(question.at().atZone(clock.getZone())))
                 // Erasing the resident finds the copy of their words by this.
                 .with("sender", resident.id().value())
                 .expiringAt(clock.instant().plus(Confirmation.LIFE))
                 .urgent();
+    }
+
+    /** A template has no room for the words, which may name the place. */
+    private String where(String words, String home, PlaceDirectory directory) {
+        List<Place> named = dialogs.release().placeIn(words, directory).places();
+        return named.size() == 1
+                ? named.get(0).fullName()
+                : notifications.text(Notice.of(home.isEmpty() ? "alarm-no-place" : "alarm-at-home")
+                        .with("text", home));
     }
 
     private @Nullable PlaceId placeOf(String words, Resident resident, PlaceDirectory directory) {

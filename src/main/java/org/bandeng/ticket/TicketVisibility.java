@@ -68,7 +68,7 @@ public record TicketVisibility(
     }
 
     /** A viewer helps nobody, so they need not know who may harm themselves or is being beaten. */
-    private boolean isSensitive(Ticket ticket) {
+    public boolean isSensitive(Ticket ticket) {
         return confidentiality.covers(ticket) || PersonalAlarms.tellsOfHarm(ticket);
     }
 

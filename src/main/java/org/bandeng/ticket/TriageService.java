@@ -16,6 +16,7 @@ import org.bandeng.nlu.place.PlaceReader;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
 import org.springframework.stereotype.Service;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -54,6 +55,11 @@ public class TriageService {
                 .filter(ticket -> ticket.urgent() && ticket.status().isOpen());
     }
 
+    /** Reads only the ticket's own text, which already has the message of a turn that is still running. */
+    public Mono<Triage> readSummary(Ticket alarm) {
+        return read(Flux.fromArray(alarm.summary().split("；", MAX_MESSAGES)));
+    }
+
     public Mono<Triage> read(Ticket alarm) {
         return read(alarm, "");
     }
@@ -62,7 +68,11 @@ public class TriageService {
         return messages.textsSince(alarm.resident(), alarm.openedAt(), MAX_MESSAGES)
                 .startWith(alarm.words())
                 .concatWithValues(latestWords)
-                .collectList()
+                .as(this::read);
+    }
+
+    private Mono<Triage> read(Flux<String> written) {
+        return written.collectList()
                 .zipWhen(texts -> places.directory(), (texts, directory) -> texts.stream()
                         .map(new PlaceReader(directory)::withoutNames)
                         .toList())

@@ -13,10 +13,15 @@ record AddressLine(String label, String before, String address, String after) {
     /** 12号楼3单元1502室 is never shortened for a label. */
     private static final int USUAL_DOOR = 12;
 
+    /** A mark such as 登记住址： says that the address is a guess, so it is never cut. */
+    private static final int LONGEST_MARK = 5;
+
     /** Returns the line in at most so many characters. */
     String within(int limit) {
-        int least = Math.max(USUAL_DOOR, length(numbersOf(address)));
-        String place = shortened(address, Math.min(limit, Math.max(least, limit - length(label))));
+        String mark = address.substring(0, first(address, LONGEST_MARK).indexOf('：') + 1);
+        int least = Math.max(USUAL_DOOR, length(mark + numbersOf(address)));
+        int room = Math.min(limit, Math.max(least, limit - length(label)));
+        String place = mark + shortened(address.substring(mark.length()), room - length(mark));
         String start = cut(label, limit - length(place));
         start += cut(before, limit - length(start + place));
         return start + place + cut(after, limit - length(start + place));

@@ -163,9 +163,10 @@ public class MessageTemplates implements NoticeTemplates, ReleaseCheck, SmartIni
                 .filter(each -> each.route().equals(route))
                 .findFirst()
                 .orElseThrow(() -> new TemplateField.UnfitException("is gone: the template is no longer declared"));
-        Map<String, String> data = new TemplateValues(
-                        declared.fields, name -> fact(message, name), StaffMessages.isForStaff(message))
-                .byKey();
+        // The alarm of a visit has no ticket, but a place of its own.
+        boolean needsPlace =
+                StaffMessages.isForStaff(message) || message.notice().matches("visit-(alarm|overdue)");
+        Map<String, String> data = new TemplateValues(declared.fields, name -> fact(message, name), needsPlace).byKey();
         return new TemplateMessage(
                 message.openId(), declared.id, message.facts().getOrDefault("page", ""), data);
     }

@@ -40,13 +40,18 @@ record TemplateValues(List<TemplateField> fields, UnaryOperator<String> facts, b
         Map<String, String> values = new LinkedHashMap<>();
         fields.forEach(field -> values.put(field.key(), field.fit(valueOf(field))));
         if (needsPlace && !place().isEmpty() && texts().noneMatch(TemplateValues::hasPlace)) {
-            texts().min(Comparator.comparingInt(field -> AddressLine.length(values.getOrDefault(field.key(), ""))))
+            texts().min(Comparator.comparingInt(this::usualLength))
                     .ifPresentOrElse(
                             field -> values.put(
                                     field.key(), line(field, field.value().text() + " ", "")),
                             () -> addNumbers(values));
         }
         return values;
+    }
+
+    /** A prefix must not move the place into the field that tells the reader what to do. */
+    private int usualLength(TemplateField field) {
+        return AddressLine.length(valueOf(field).replace(facts.apply(NoticeTemplates.LABEL_PREFIX), ""));
     }
 
     private String valueOf(TemplateField field) {

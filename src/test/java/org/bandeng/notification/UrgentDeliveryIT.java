@@ -152,6 +152,23 @@ class UrgentDeliveryIT extends TownStories {
     }
 
     @Test
+    void theCallKeepsHazardAndMarkWhenCut() {
+        messagesLeft(0);
+        Notice details = Notice.of("work-details")
+                .with(NoticeTemplates.LABEL_PREFIX, "【燃气泄漏】")
+                .with(NoticeTemplates.PLACE, "登记住址：阳光水岸花园东区12号楼3单元1502")
+                .with(StaffMessages.RECIPIENT, 1);
+
+        program.bean(NotificationService.class)
+                .send(List.of(id), details.urgent())
+                .block();
+
+        await().untilAsserted(() -> assertThat(
+                        weChat.postsTo(TEMPLATE, steward.openId()).toString())
+                .contains("【燃气泄漏】登记住址：12-3-1502", "回一句话"));
+    }
+
+    @Test
     void isRepeatedAfterACrashThatTookTheLastMessage() {
         long alarm = crashWhileSending(message("着火了").urgent());
         messagesLeft(0);

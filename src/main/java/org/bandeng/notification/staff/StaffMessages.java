@@ -53,9 +53,9 @@ public class StaffMessages {
         return message.facts().containsKey(RECIPIENT);
     }
 
-    /** Returns the facts that tell a colleague where to go, for a template that stands in for the message. None for a resident. */
+    /** Returns the facts that tell a colleague what and where, for a template that stands in for the message. None for a resident. */
     public static Map<String, String> directionsIn(PendingMessage message) {
-        return Stream.of(RECIPIENT, NoticeTemplates.PLACE, PAGE)
+        return Stream.of(RECIPIENT, NoticeTemplates.LABEL_PREFIX, NoticeTemplates.PLACE, PAGE)
                 .filter(name -> isForStaff(message) && message.facts().containsKey(name))
                 .collect(Collectors.toMap(name -> name, name -> message.facts().getOrDefault(name, "")));
     }

@@ -1,5 +1,6 @@
 package org.bandeng.ticket.notification;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.chat.TicketFormatter;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Writes a push about a ticket for one colleague. It contains only what {@link TicketVisibility} lets them see. */
@@ -60,6 +62,7 @@ class AssigneePushes {
     private final Outbox outbox;
     private final PublishedDialogs dialogs;
     private final TicketViewers viewers;
+    private final AlarmFacts alarmFacts;
     private final PhoneContacts contacts;
     private final StaffRepository staff;
     private final TicketFormatter formatter;
@@ -92,8 +95,9 @@ class AssigneePushes {
                 .flatMap(resident -> viewers.visibilityOf(member)
                         .flatMap(visibility -> seen.map(
                                 shown -> new Push(resident, visibility, notice, wording, duplicate, shown, event))))
-                .flatMap(push ->
-                        contactFacts(push).flatMap(contact -> nameIn(push).map(name -> message(push, contact, name))))
+                .flatMap(push -> Flux.concat(contactFacts(push), alarmFacts.of(ticket, push.ticket, push.visibility))
+                        .<Map<String, String>>collect(HashMap::new, Map::putAll)
+                        .flatMap(more -> nameIn(push).map(name -> message(push, more, name))))
                 .flatMap(message -> outbox.put(message.toStaff(member.id())))
                 .then();
     }
@@ -132,10 +136,10 @@ class AssigneePushes {
                 .defaultIfEmpty(push.ticket.office());
     }
 
-    private OutgoingMessage message(Push push, Map<String, String> contact, String name) {
+    private OutgoingMessage message(Push push, Map<String, String> more, String name) {
         Ticket ticket = push.ticket;
         Map<String, String> facts = formatter.notificationVariables(ticket);
-        facts.putAll(contact);
+        facts.putAll(more);
         facts.put("staff.name", name);
         if (push.notice.equals(MERGED)) {
             // The note of a merge is an arrow and the number of the ticket that stays.
@@ -161,6 +165,10 @@ class AssigneePushes {
                 ticket.id().value(),
                 push.event.version(),
                 false);
+        if (ticket.urgent() && push.notice.equals(PASSED_ON)) {
+            // It takes the place of an offer that could not be sent, so it may be the first word of the alarm.
+            return message.urgent();
+        }
         if (!ticket.countsElapsedTime()
                 || !ticket.status().isOpen()
                 || !ALARMS.contains(push.notice)
@@ -194,7 +202,7 @@ class AssigneePushes {
         NotificationTexts texts = dialogs.notices();
         boolean offersToday =
                 push.ticket.isForToday() && (push.notice.equals(OFFERED) || push.notice.equals(UNASSIGNED));
-        String text = (offersToday ? texts.render("work-today-label", facts) : "")
+        String text = (offersToday || push.ticket.urgent() ? facts.getOrDefault(NoticeTemplates.LABEL_PREFIX, "") : "")
                 + texts.renderFilledLines(wording(push), facts)
                 + reason(push, facts, texts)
                 + parking(push, texts)

@@ -131,7 +131,9 @@ record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant
     private boolean isOpenAlarm(String notice) {
         return now.urgent()
                 && now.allows(TicketAction.ACCEPT)
-                && (notice.equals(AssigneePushes.UNASSIGNED) || notice.equals(AssigneePushes.ALERTED));
+                && (notice.equals(AssigneePushes.UNASSIGNED)
+                        || notice.equals(AssigneePushes.ALERTED)
+                        || (notice.equals(AssigneePushes.PASSED_ON) && then.urgent() && !isReaders(now)));
     }
 
     private static boolean isRepeatedIn(List<String> later, String notice) {

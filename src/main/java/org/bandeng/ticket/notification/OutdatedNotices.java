@@ -3,6 +3,7 @@ package org.bandeng.ticket.notification;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
 import org.bandeng.notification.Priority;
@@ -119,6 +121,10 @@ class OutdatedNotices implements TicketNoticeReview {
     private Map<String, String> presentFacts(WaitingNotice notice, Ticket then, Ticket seen) {
         Map<String, String> facts = new HashMap<>(formatterFor(notice).notificationVariables(seen));
         facts.put("ticket.status", TicketFormatter.status(seen, dialogs.notices()));
+        if (then.placeText().equals(seen.placeText()) && then.place() == null) {
+            // An alarm keeps the address that stands in for its place.
+            facts.remove(NoticeTemplates.PLACE);
+        }
         if (Objects.equals(then.dueAt(), seen.dueAt())) {
             facts.remove("due");
         } else {
@@ -225,6 +231,17 @@ class OutdatedNotices implements TicketNoticeReview {
                 || claim == Claim.NO_VISIT
                 || (claim == Claim.ALL && !dropped.fact("text").isEmpty());
         return aboutVisit ? dialogs.notices().render("present-state-no-visit", Map.of()) : "";
+    }
+
+    @Override
+    public Mono<Long> startOfAlarm(long ticketId) {
+        return tickets.find(new TicketId(ticketId))
+                .flatMapMany(tickets::history)
+                .sort(Comparator.comparingLong(TicketEvent::id).reversed())
+                .takeWhile(event ->
+                        event.ticket().urgent() && event.ticket().status().isOpen())
+                .map(TicketEvent::id)
+                .reduce(Math::min);
     }
 
     @Override

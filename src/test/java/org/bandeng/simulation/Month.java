@@ -22,6 +22,7 @@ final class Month {
     private final List<Invariant> invariants = List.of(
             new ResidentsAreTold(),
             new AssigneesAreTold(),
+            new AlarmsGetThrough(),
             new OutagesAreTold(),
             new NothingOutdatedArrives(),
             new AnswersFollowQuestions(),

@@ -44,8 +44,11 @@ visit-well: |-
   微信发不到{staff.name}那里，请您转告一声。
 visit-remark: |-
   看望{name}（{place}）的同事说：{summary}
+  {next}
   电话：{phone}
   核实了是住院或者去别处住，回复“暂停看望”。
+# 对负责打电话的同事说，填在 {next} 里。
+visit-remark-call: 请在一小时内给本人打电话，打完告诉我“打通了”还是“没打通”。
 visit-remarks: |-
   {list}
   {text}
@@ -54,6 +57,7 @@ visit-remark-whose: |-
   {list}
 visit-remark-noted: |-
   {name}的情况我转给一起负责的同事。人要是不舒服，先打 120。确定没事了，再告诉我“见到人了”。
+  {next}
   核实了是住院或者去别处住，回复“暂停看望”。
   微信发不到{staff.name}那里，请您现在就给{staff.name}打电话！
 visit-fault: "{name}家要修的，我另外登记。"

@@ -38,6 +38,11 @@ public class JobScheduler {
         return sql.write(SCHEDULE, new Job(name, subjectId, dueAt));
     }
 
+    /** Drops a job in the caller's transaction, if there is one. */
+    public Mono<Void> cancel(String name, long subjectId) {
+        return sql.execute("delete from job where name = $1 and subject_id = $2", name, subjectId);
+    }
+
     /** Locks a job until the caller's transaction ends. Call it before you lock what the job locks, or the two can deadlock. */
     public Mono<Void> lock(String name, long subjectId) {
         return sql.execute("update job set due_at = due_at where name = $1 and subject_id = $2", name, subjectId);

@@ -70,21 +70,21 @@ public record Visit(long id, long recipientId, LocalDate dueOn, Status status, I
 
     /** The status after a finding. */
     public Status after(Finding finding, Instant now) {
-        return isOver()
-                ? finding.isGood() || !isCorrectable(now) ? status : Status.CALL
-                : switch (finding) {
-                    case SEEN -> Status.SEEN;
-                    case REACHED -> Status.REACHED;
-                    case NOT_REACHED -> status == Status.ASKED ? status : Status.ALARM;
-                    case NEITHER -> status == Status.ASKED ? Status.CALL : Status.ALARM;
-                    case NO_ANSWER ->
-                        switch (status) {
-                            case ASKED -> Status.WAITING;
-                            case WAITING -> now.isBefore(since.plus(SECOND_KNOCK)) ? status : Status.CALL;
-                            case AGAIN -> Status.CALL;
-                            default -> status;
-                        };
+        if (isOver() && (finding.isGood() || !isCorrectable(now))) {
+            return status;
+        }
+        return switch (finding) {
+            case SEEN -> Status.SEEN;
+            case REACHED -> Status.REACHED;
+            case NOT_REACHED, NEITHER -> Status.ALARM;
+            case NO_ANSWER ->
+                switch (status) {
+                    case ASKED -> Status.WAITING;
+                    case WAITING -> now.isBefore(since.plus(SECOND_KNOCK)) ? status : Status.CALL;
+                    case AGAIN, SEEN, REACHED, PAUSED -> Status.CALL;
+                    default -> status;
                 };
+        };
     }
     /** The status when its patience has run out. */
     Status afterSilence() {

@@ -45,9 +45,6 @@ public class VisitService implements JobHandler {
     private static final LocalTime EARLIEST = LocalTime.of(7, 0);
     private static final LocalTime LATEST = LocalTime.of(18, 0);
 
-    /** A reply has room for about 600 characters. The page shows all remarks. */
-    private static final int REMARKS_IN_REPLY = 2;
-
     private final VisitRepository visits;
     private final VisitAlarms alarms;
     private final NotificationService notifications;
@@ -209,61 +206,14 @@ public class VisitService implements JobHandler {
                 .defaultIfEmpty(notice);
     }
 
-    /** Keeps words that are no finding, alerts the other colleague, and returns the reply. The visit stays open, or opens again. */
-    @Transactional
-    public Mono<Notice> remark(Recipient recipient, Visit visit, String words, StaffId by) {
-        Notice remark = remarkNotice(recipient, visit, words).urgent();
+    /** Makes the call due after a worry, even if the visit is over. Returns empty if the search has already come that far. */
+    Mono<Visit> requireCall(Visit visit, @Nullable StaffId by) {
         return scheduler
                 .lock(SILENCE, visit.id())
                 .then(visits.lock(visit.id()))
-                .filter(Visit::isOver)
-                .flatMap(over -> move(over, Visit.Status.AGAIN, by))
-                .delayUntil(again -> addToHistory(again, null, by))
-                .then(visits.add(new Remark(visit.id(), by, words, clock.instant(), true)))
-                .then(names(
-                        colleagues(recipient).filter(each -> !each.equals(by)).filterWhen(each -> alert(
-                                        each, remark, recipient, visit)
-                                .map(told -> !told))))
-                .map(unreached -> (visit.isUrgent()
-                                ? notice(recipient, visit)
-                                : notice("visit-remark-noted", recipient, visit))
-                        .with("staff.name", unreached));
-    }
-
-    /** An office's {@code templates.yaml} may lack the remark. The template that asks for a call is always there. */
-    private Mono<Boolean> alert(StaffId colleague, Notice remark, Recipient recipient, Visit visit) {
-        Mono<Boolean> askToCall = notifications
-                .alwaysReaches(colleague, remark.name())
-                .flatMap(hasTemplate ->
-                        hasTemplate ? Mono.just(false) : notifications.alwaysReaches(colleague, "visit-call"))
-                .flatMap(helps -> helps
-                        ? notifications.alertStaff(
-                                colleague,
-                                notice("visit-call", recipient, visit).urgent())
-                        : Mono.just(false));
-        return notifications.alertStaff(colleague, remark).flatMap(told -> told ? Mono.just(true) : askToCall);
-    }
-
-    /** Puts the other colleagues' current remarks before a reply, because a template carries no words. */
-    public Mono<Notice> withRemarks(Notice reply, StaffId reader) {
-        return visits.knownTo(reader)
-                .concatMap(recipient -> visits.visitsOf(recipient).take(2).concatMap(visit -> visits.remarksOf(visit)
-                        .filter(remark -> remark.isCurrent(visit, clock.instant())
-                                && !remark.staffId().equals(reader))
-                        .takeLast(REMARKS_IN_REPLY)
-                        .map(remark -> notifications.text(remarkNotice(recipient, visit, remark.words())))))
-                .collectList()
-                .filter(remarks -> !remarks.isEmpty())
-                .map(remarks -> Notice.of("visit-remarks")
-                        .with("list", remarks)
-                        .with("text", notifications.text(reply))
-                        .asConfidential())
-                .map(notice -> reply.question() == null ? notice : notice.asking(reply.question()))
-                .defaultIfEmpty(reply);
-    }
-
-    private static Notice remarkNotice(Recipient recipient, Visit visit, String words) {
-        return notice("visit-remark", recipient, visit).with("summary", words);
+                .filter(before -> !before.isUrgent())
+                .flatMap(before -> move(before, Visit.Status.CALL, by))
+                .delayUntil(moved -> addToHistory(moved, null, by));
     }
 
     /** The notice that says what is to be done now. */
@@ -281,7 +231,7 @@ public class VisitService implements JobHandler {
         return visit.isUrgent() ? notice.urgent() : notice;
     }
 
-    private static Notice notice(String name, Recipient recipient, Visit visit) {
+    static Notice notice(String name, Recipient recipient, Visit visit) {
         Recipient.Details details = recipient.details();
         return Notice.of(name)
                 .with("number", visit.id())
@@ -306,7 +256,7 @@ public class VisitService implements JobHandler {
     }
 
     /** Notifies whoever must act, and returns the names of those whom WeChat cannot reach. The other colleague is then told in their place. */
-    private Mono<String> tell(Recipient recipient, Visit visit, @Nullable StaffId sender) {
+    Mono<String> tell(Recipient recipient, Visit visit, @Nullable StaffId sender) {
         Notice notice = notice(recipient, visit);
         List<StaffId> due =
                 switch (visit.status()) {
@@ -326,7 +276,7 @@ public class VisitService implements JobHandler {
                         : Mono.empty());
     }
     /** Dispatchers learn which colleagues to call, not whom it is about. */
-    private Mono<Void> tellDispatchers(Recipient recipient, Visit visit) {
+    Mono<Void> tellDispatchers(Recipient recipient, Visit visit) {
         return names(colleagues(recipient))
                 .flatMapMany(names -> staff.findOfficeStaffWithPushes()
                         .filter(member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER))
@@ -342,11 +292,11 @@ public class VisitService implements JobHandler {
                 .then();
     }
 
-    private Mono<String> names(Flux<StaffId> colleagues) {
+    Mono<String> names(Flux<StaffId> colleagues) {
         return colleagues.concatMap(staff::find).map(StaffMember::name).collect(Collectors.joining("、"));
     }
 
-    private static Flux<StaffId> colleagues(Recipient recipient) {
+    static Flux<StaffId> colleagues(Recipient recipient) {
         return Flux.just(recipient.coordinatorId(), recipient.stewardId()).distinct();
     }
 

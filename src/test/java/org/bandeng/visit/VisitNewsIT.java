@@ -115,7 +115,7 @@ class VisitNewsIT extends TownStories {
         theVisitIsDue("孙奶奶");
         assertThat(stewardChen.says(words)).contains("转给一起负责的同事");
         hears(convenor, words.substring(words.lastIndexOf('，') + 1));
-        assertThat(status()).isEqualTo("asked");
+        assertThat(status()).isEqualTo("call");
         assertThat(reports()).hasSize(faults).noneMatch(report -> report.contains("老人"));
     }
 
@@ -128,6 +128,73 @@ class VisitNewsIT extends TownStories {
         assertThat(stewardChen.says("暂停看望")).contains("孙奶奶的看望暂停了");
         hears(convenor, "孙奶奶的看望暂停了");
         assertThat(page(VISITS).select(".alert-danger")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "邻居说两天没见他了,电话打不通",
+        "邻居说两天没见到他了,打了三遍都没接",
+        "敲了半天门没人应，灯也没亮,手机一直占线",
+        "物业说好几天没见他下楼,没人接",
+        "楼下的说老周这几天不对劲,联系不上",
+        "门口的牛奶三天没拿,关机了",
+        "没人，报纸堆了一摞,拨过去是空号",
+        "两天没见人了,电话没打通",
+        "隔壁讲好久没听到动静,打不通",
+        "门缝里有股怪味,打不通",
+        "窗帘一直拉着,打他电话没反应"
+    })
+    void aWorryLeadsToCallAndAlarm(String worry, String failedCall) throws Exception {
+        theVisitIsDue("老周");
+
+        String reply = stewardChen.says(worry);
+        assertThat(status()).as(reply).isEqualTo("call");
+        hears(convenor, "给本人打电话");
+
+        assertThat(stewardChen.says(failedCall)).contains("请马上上门");
+        assertThat(status()).isEqualTo("alarm");
+    }
+
+    @Test
+    void aDangerThatMayBeElsewhereAsksWhere() throws Exception {
+        theVisitIsDue("孙奶奶");
+
+        assertThat(stewardChen.says("倒在地上叫不醒")).startsWith("请马上打 120").contains("编号", "在哪里");
+        assertThat(status()).isEqualTo("call");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"路灯不亮了", "楼道垃圾没人清", "电梯坏了"})
+    void aPlainReportIsNoWorry(String words) throws Exception {
+        theVisitIsDue("孙奶奶");
+
+        assertThat(stewardChen.says(words)).doesNotContain("孙奶奶");
+    }
+
+    @Test
+    void anUnnamedWorryOutlastsSilence() throws Exception {
+        theVisitIsDue("孙奶奶", "李奶奶");
+        assertThat(stewardChen.says("邻居说两天没见她了")).contains("哪一位");
+
+        clock.goOn(Duration.ofMinutes(11));
+        hears(convenor, "还没有人见到孙奶奶");
+        hears(convenor, "还没有人见到李奶奶");
+        clock.goOn(Duration.ofMinutes(61));
+
+        await().until(() -> program.rows("select 1 from ticket where urgent").size() == 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"电话打不通，门口一股煤气味", "2 屋里有煤气味", "屋里冒烟了", "进门看见她倒在地上", "见到人了，她说胸口疼得喘不上气"})
+    void aDangerInAResultHasTheAddress(String words) throws Exception {
+        theVisitIsDue("孙奶奶");
+
+        String reply = stewardChen.says(words);
+
+        assertThat(program.rows("select 1 from ticket where urgent and place_text like '%5号楼1单元301%'"))
+                .as(reply)
+                .hasSize(1);
+        assertThat(status()).isIn("call", "alarm");
     }
 
     @Test

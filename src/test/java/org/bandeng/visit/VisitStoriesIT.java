@@ -50,7 +50,7 @@ class VisitStoriesIT extends TownStories {
         theVisitIsDue("孙奶奶");
         assertThat(livingAt("5号楼1单元302").taps(choice(stewardChen, "孙奶奶", "见到人了"), "见到人了"))
                 .doesNotContain("孙奶奶");
-        assertThat(stewardChen.says("敲了半天门没人应，灯也没亮")).contains("两个小时后");
+        assertThat(stewardChen.says("敲了半天门没人应")).contains("两个小时后");
         clock.becomes(today() + "T11:32");
         assertThat(taps(stewardChen, "请再去看一次", "没人应")).contains("由负责的同事打电话").doesNotContain("微信发不到");
         assertThat(hears(convenor, "还没有人见到孙奶奶")).contains("13900001111");
@@ -70,7 +70,7 @@ class VisitStoriesIT extends TownStories {
     @Tag(Tags.MAIN_PATH)
     void anUnreachedRecipientIsAnEmergencyInTheInbox() throws Exception {
         theVisitIsDue("韩奶奶");
-        stewardChen.says("敲门没人应，电话也打不通");
+        stewardChen.says("邻居说两天没见她了");
         assertThat(emergencies()).isEmpty();
 
         convenor.says("没打通");
@@ -107,7 +107,7 @@ class VisitStoriesIT extends TownStories {
     @Test
     void worseNewsRaisesALoweredAlarm() throws Exception {
         theVisitIsDue("秦奶奶");
-        stewardChen.says("敲门没人应，电话也打不通");
+        stewardChen.says("邻居说两天没见她了");
         clock.goOn(Duration.ofMinutes(61));
         TicketNumber number = await().until(VisitStoriesIT::emergencies, all -> !all.isEmpty())
                 .get(0);
@@ -294,7 +294,7 @@ class VisitStoriesIT extends TownStories {
     void theCoordinatorIsAlertedAtOnceIfNobodyAnswersDoorOrPhone() throws Exception {
         theVisitIsDue("沈奶奶");
         stewardChen.says("敲门没人应，电话也打不通");
-        hears(convenor, "还没有人见到沈奶奶");
+        hears(convenor, "沈奶奶（5号楼1单元301）联系不上");
     }
 
     @Test

@@ -90,6 +90,15 @@ record FeatureSubject(Turn turn, Clause said, Subject.OfFeature subject) {
     private boolean isReport(Input.Words request) {
         double probability = turn.readings().ofReport();
         Clause words = said.read(request);
+        // The model knows no worries, and takes 两天没见人了 for some report.
+        if (subject.question().category().equals("visit")
+                && !words.hasAddress()
+                && words.today().isEmpty()
+                && words.sureCategory()
+                        .filter(script -> words.statesFault() && words.namesThing(script))
+                        .isEmpty()) {
+            return false;
+        }
         boolean asksOnly = words.isQuestion() && !words.statesFault();
         return (isAnnouncement() && !asksOnly && probability >= Thresholds.LIKELY)
                 || (!(asksOnly && probability < Thresholds.SURE)

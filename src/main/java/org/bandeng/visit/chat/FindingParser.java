@@ -7,7 +7,8 @@ import org.bandeng.visit.Visit;
 /** Reads what a steward or a coordinator found. Bad news wins: a wrong "all is well" would end the search. Pure. */
 final class FindingParser {
 
-    private static final String NOT_REACHED = "没有?打通|打不通|[没无]有?人接|不接电话|电话.{0,3}(?:[没不]接|不通)|关机|停机|联系不[上到]|没有?联系[上到]";
+    private static final String NOT_REACHED = "没有?打通|打不通|[没无]有?人接|不接电话|电话.{0,3}(?:[没不]接|不通)|关机|停机|联系不[上到]|没有?联系[上到]"
+            + "|(?:电话|手机|座机|[打拨][了过])[^，,。门]{0,8}(?:[没不未]有?[接通]|无法接通|没人听|没(?:反应|回音)|占线|忙音|空号|不在服务区)|拨不通";
     private static final String KNOCKING = "敲.{0,8}";
     /** Knocking with nothing but the visitor's own efforts: 敲门叫了好几声. */
     private static final String OWN_EFFORT = "敲[0-9十分钟的里屋面家老门窗了过也都还是叫喊拍按铃人他她半天好很久几两三多次遍声下一直阵会，,\\s]{0,8}";
@@ -24,16 +25,19 @@ final class FindingParser {
 
     /** Matches every line that may contain a finding. */
     static final String ANY = "(?<words>(?=.{0,60}?(?:" + String.join("|", NOT_REACHED, NO_ANSWER, REACHED, SEEN) + ")|"
-            + REMARK + "|" + QUALIFIED + ").{2,200})";
+            + REMARK + "|" + QUALIFIED + ").{2,2000})";
 
     private static final String HARMLESS =
             "(?:[\\p{P}\\s&&[^?？]]|本人|老(?:人家?|爷子|太太|头儿?)|大[爷妈娘]|爷爷|奶奶|阿姨|人|[他她我都也的了呢啊着]|刚刚?|已经|今天|电话|一切|身体|精神|[挺很还]?好|正常|平安|不错|没(?:啥|什么)?(?:事|问题)|放心|谢谢|不用担心|在家|出?去?(?:买菜|散步|遛弯)){0,30}";
     private static final String ACKNOWLEDGEMENT = "(?:[\\p{P}\\p{S}\\s]|[好行嗯哦的了啊吧哈你您我就]|(?i:ok)|收到|知道|明白|没问题|多?谢|辛苦|在吗"
             + "|[今明]天|[上中下]午|[早晚]上|下班后?|吃完饭|[一等待]会儿?|马上|现在|这就|[0-9一二两三四五六七八九十]点?半?|[过再]?去(?:看看|看一下)?(?![了过])){1,20}";
 
+    private static final String THIRD_PERSON = "(?<!其)[他她](?!们)|老人";
     private static final String PERSON = "[人他她爷奶妈姨]";
 
-    private static final Pattern OTHER_SUBJECT = Pattern.compile("物业|师傅|下水|管道|马桶|电梯|门禁|编号|工单|业主|车主");
+    /** 物业说两天没见他了 only names who has told of the person. */
+    private static final Pattern OTHER_SUBJECT =
+            Pattern.compile("(?:物业|师傅|业主|住户)(?!.{0,4}说.+(?:[他她]|老人)|.{0,4}说老人)|下水|管道|马桶|电梯|门禁|编号|工单|车主");
 
     private FindingParser() {}
     /** Whether the words are about a ticket rather than a visit. */
@@ -45,9 +49,26 @@ final class FindingParser {
         return has(PERSON, words);
     }
 
+    /** Whether the words have the number of a flat or a ticket, are about the writer's own family, or are a message to pass on. */
+    static boolean pointsElsewhere(String words) {
+        return has("[0-9]{3}|我[家妈爸]|^告诉|^跟", words);
+    }
+
+    /** Whether the words deny something of a third person, tell of a danger to them, or of anything behind their door. */
+    static boolean tellsOfSomebody(String words, boolean danger) {
+        return has("屋里|门缝", words)
+                || has(danger ? THIRD_PERSON : "(?s)^(?=.*[没不]).*(?:" + THIRD_PERSON + "|邻居.?说)", words);
+    }
+
     /** Whether the words only greet, thank or say when the colleague will go. */
     static boolean isAcknowledgement(String words) {
         return words.matches(ACKNOWLEDGEMENT);
+    }
+
+    /** Whether bad news comes with more than the visitor's own efforts. Whatever that is counts as a worry: 没人应，报纸堆了三天. */
+    static boolean saysMore(String words) {
+        String rest = besides(words).replaceAll(HARMLESS, "");
+        return !rest.matches("(?:[敲按铃门家里应答开去看过上打还是]|一直|半天)*") && !isAcknowledgement(rest);
     }
 
     /** Returns the good news in words that are all about the person's being well. 去看过了 alone may be about a repair. */

@@ -16,14 +16,13 @@ import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
 import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.conversation.command.ConfidentialSenders;
-import org.bandeng.dialog.AnswerPatterns;
-import org.bandeng.dialog.Script;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.visit.Recipient;
 import org.bandeng.visit.Visit;
 import org.bandeng.visit.VisitRepository;
 import org.bandeng.visit.VisitService;
+import org.bandeng.visit.WorryService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -36,15 +35,13 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
 
     private static final String WHICH = "visit-which";
 
-    /** Leaves room for 今天, but not for a command with its ticket number. */
-    private static final int WORDS_BEFORE_NAME = 2;
+    /** Leaves room for 今天楼下的邻居跟我说. */
+    private static final int WORDS_BEFORE_NAME = 12;
 
     private static final int SHORTEST_REMARK = 3;
 
-    /** The category model has never seen illnesses, and takes 血管堵了 for a drain, but is less sure of it than this. */
-    private static final double CERTAIN_FAULT = 0.95;
-
     private final VisitService service;
+    private final WorryService worries;
     private final VisitRepository visits;
     private final StaffRepository staff;
     private final Clock clock;
@@ -75,7 +72,7 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                         ChatCommand.Flag.STAFF),
                 ChatCommand.exact(
                         "visit-remark",
-                        ChatCommand.Reader.matching("(.{3,200})"),
+                        ChatCommand.Reader.matching("(.{3,2000})"),
                         this::saidOfRecipient,
                         URGENT,
                         CONFIDENTIAL,
@@ -107,8 +104,16 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
 
     /** 行 only says that the colleague will go, so good news needs the option's own words. */
     private ChatCommand answer(String name, Visit.Finding good, Visit.Finding bad) {
-        ChatCommand.Action action = (said, context) ->
-                report(said.number(), said.option() != 1 ? bad : said.comment().isEmpty() ? good : null, context);
+        ChatCommand.Action action = (said, context) -> {
+            Visit.Finding finding = said.option() != 1 ? bad : said.comment().isEmpty() ? good : null;
+            return latest(context)
+                    .filter(each -> each.visit.id() == said.number()
+                            && FindingParser.saysMore(said.comment())
+                            && (finding != null || context.isEmergency(said.comment())))
+                    .next()
+                    .flatMap(own -> worry(own, said.comment(), finding, context))
+                    .switchIfEmpty(Mono.defer(() -> report(said.number(), finding, context)));
+        };
         return ChatCommand.of(name, action, URGENT, CONFIDENTIAL, ChatCommand.Flag.STRICT);
     }
 
@@ -127,23 +132,49 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
     private Mono<Notice> list(Arguments arguments, MessageContext context) {
         return latest(context).collectList().filter(all -> !all.isEmpty()).flatMap(all -> choose(
                         all.stream().filter(each -> !each.visit.isOver()).toList(), null, context)
-                .flatMap(reply -> service.withRemarks(reply, all.get(0).colleague)));
+                .flatMap(reply -> worries.withRemarks(reply, all.get(0).colleague)));
     }
 
     /** Takes a text that begins with a recipient's name as a remark, however the person is called: 老周发烧了. */
     private Mono<Notice> saidOfRecipient(Arguments arguments, MessageContext context) {
         String words = arguments.words();
         return staff.findByResident(context.sender())
-                .filter(member -> !isAboutWork(words, context) && !context.isInAssigneeDialog())
+                .filter(member -> !HomeFaults.isAboutWork(words, context) && !context.isInAssigneeDialog())
                 .flatMapMany(member -> visits.knownTo(member.id()))
                 .any(recipient -> saysSomethingOf(recipient.details().name(), words))
-                .flatMap(named -> named ? said(arguments, context) : Mono.empty());
+                .flatMap(named -> named ? said(arguments, context) : saidDuringVisit(arguments, context));
     }
 
-    /** The name alone answers the question which visit is meant. */
+    /** While a visit is open, bad news without a name or an address is about its recipient, whatever came in between. */
+    private Mono<Notice> saidDuringVisit(Arguments arguments, MessageContext context) {
+        String words = arguments.words();
+        return latest(context)
+                .any(each -> !each.visit.isOver())
+                .filter(open -> open
+                        && !context.isInDialog()
+                        && !context.before().isInEmergency(clock.instant())
+                        && !FindingParser.pointsElsewhere(words)
+                        && !HomeFaults.isAboutWork(words, context)
+                        && context.placeIn(words).isEmpty())
+                .map(open -> context.isEmergency(words))
+                .flatMap(danger -> {
+                    if (FindingParser.tellsOfSomebody(words, danger)) {
+                        return said(arguments, context);
+                    }
+                    // The danger may be anywhere, so its alarm does not get the recipient's address.
+                    return danger && !HomeFaults.isCertainFault(words, context)
+                            ? said(arguments, context).map(reply -> reply.with(ChatCommand.FORWARD, words))
+                            : Mono.empty();
+                });
+    }
+
+    /** The name alone answers the question which visit is meant, and a ticket number before it makes a command. */
     private static boolean saysSomethingOf(String name, String words) {
         int at = words.indexOf(name);
-        return at >= 0 && at <= WORDS_BEFORE_NAME && words.length() - at - name.length() >= SHORTEST_REMARK;
+        return at >= 0
+                && at <= WORDS_BEFORE_NAME
+                && !words.substring(0, at).matches("(?s).*[0-9]{4}.*")
+                && words.length() - at - name.length() >= SHORTEST_REMARK;
     }
 
     /** A name in the words decides which visit is meant. If several remain, the colleague is asked. */
@@ -166,7 +197,7 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                             named.isEmpty()
                                     ? words
                                     : words.replace(named.get(0).details().name(), "她"),
-                            clause -> isCertainFault(clause, context));
+                            clause -> HomeFaults.isCertainFault(clause, context));
                     Visit.Finding finding = FindingParser.wellBeing(said.rest()).orElse(null);
                     boolean ofPerson = finding != null
                             || said.rest().isEmpty() && (!named.isEmpty() || words.matches("(?:[他她](?!们)|老人).*"));
@@ -217,43 +248,13 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                 : recipient.details().place() + "，" + words;
     }
 
-    /** A worry does not hide a fault beside it. Only the fault's own clauses reach the ticket. */
-    private static String faultsIn(String words, MessageContext context) {
-        return HomeFaults.in(words, clause -> isCertainFault(clause, context) || namesFault(clause, context))
-                .faults();
-    }
-
-    private static boolean isCertainFault(String clause, MessageContext context) {
-        return !FindingParser.namesPerson(clause)
-                && context.categoryOf("我家" + clause, CERTAIN_FAULT)
-                        .filter(Script::isConcrete)
-                        .isPresent();
-    }
-
-    /** The blocked toilet must not hide the cough in 老人有点咳嗽，马桶也堵了. */
-    private static boolean isAboutWork(String words, MessageContext context) {
-        if (!FindingParser.isAboutWork(words)) {
-            return false;
-        }
-        String rest =
-                HomeFaults.in(words, clause -> isCertainFault(clause, context)).rest();
-        return FindingParser.isAboutWork(rest) || !FindingParser.namesPerson(rest) || context.isEmergency(words);
-    }
-
-    private static boolean namesFault(String clause, MessageContext context) {
-        return AnswerPatterns.describesProblem(clause)
-                && context.release().scripts().all().stream()
-                        .anyMatch(script -> script.isConcrete() && script.hasKeywordIn(clause))
-                && context.isReport("我家" + clause);
-    }
-
     private Mono<Notice> said(String words, List<Latest> all, MessageContext context) {
         List<Latest> named = all.stream()
                 .filter(each -> words.contains(each.name()))
                 .sorted(Comparator.comparingInt(each -> -words.lastIndexOf(each.name())))
                 .toList();
         String rest = named.isEmpty() ? words : words.replace(named.get(0).name(), "");
-        boolean work = isAboutWork(words, context);
+        boolean work = HomeFaults.isAboutWork(words, context);
         Visit.Finding finding = FindingParser.parse(rest)
                 .filter(found -> !named.isEmpty() || !work)
                 .orElse(null);
@@ -274,19 +275,45 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                 || danger && open.size() != 1) {
             return Mono.empty();
         }
-        if (!remark || open.isEmpty()) {
-            return choose(open, finding, context);
+        return take(words, open, finding, remark, context);
+    }
+
+    private Mono<Notice> take(
+            String words, List<Latest> open, Visit.@Nullable Finding finding, boolean remark, MessageContext context) {
+        boolean bad = finding != null && !finding.isGood();
+        boolean worry = remark
+                || (bad
+                        && !open.isEmpty()
+                        && FindingParser.saysMore(words.replace(open.get(0).name(), ""))
+                        && (open.size() == 1 || !words.contains(open.get(0).name())));
+        if (!worry || open.isEmpty()) {
+            return choose(open, finding, context)
+                    .delayUntil(
+                            reply -> bad && open.size() > 1 ? worries.awaitName(open.get(0).colleague) : Mono.empty());
         }
         if (open.size() > 1) {
-            return Mono.just(Notice.of("visit-remark-whose")
-                    .with("list", open.stream().map(Latest::name).toList()));
+            return worries.awaitName(open.get(0).colleague)
+                    .thenReturn(Notice.of("visit-remark-whose")
+                            .with("list", open.stream().map(Latest::name).toList()));
         }
-        Latest own = open.get(0);
+        return worry(open.get(0), words, bad ? finding : null, context);
+    }
 
-        return service.remark(own.recipient, own.visit, words, own.colleague)
+    /** Records the bad news and the words. A danger or a fault in them is then handled as a report at the recipient's home. */
+    private Mono<Notice> worry(Latest own, String words, Visit.@Nullable Finding bad, MessageContext context) {
+        String rest = words.replace(own.name(), "");
+        boolean danger = context.isEmergency(FindingParser.besides(rest));
+        Mono<Notice> remark = Mono.defer(() -> worries.remark(own.recipient, own.visit, words, own.colleague));
+        return worries.named(own.colleague)
+                .then(Mono.justOrEmpty(bad))
+                .flatMap(finding -> service.report(own.recipient, own.visit.id(), finding, own.colleague))
+                // After a worry nobody waits for a second knock.
+                .filter(reply -> !reply.name().equals("visit-waiting"))
+                .delayUntil(reply -> remark)
+                .switchIfEmpty(remark)
                 .map(reply -> reply.with(
                         ChatCommand.FORWARD,
-                        atHomeOf(own.recipient, danger ? rest : faultsIn(rest, context), context)));
+                        atHomeOf(own.recipient, danger ? rest : HomeFaults.faultsIn(rest, context), context)));
     }
 
     /** Reports the finding for the one open visit, or asks which is meant. */
@@ -319,7 +346,7 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
     }
 
     private static boolean isWorrying(String words, MessageContext context) {
-        return !isAboutWork(words, context)
+        return !HomeFaults.isAboutWork(words, context)
                         && FindingParser.parse(words)
                                 .filter(Visit.Finding::isGood)
                                 .isEmpty()
@@ -331,6 +358,7 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
         return latest(context)
                 .filter(each -> each.visit.id() == visit)
                 .next()
+                .delayUntil(own -> finding == null || finding.isGood() ? Mono.empty() : worries.named(own.colleague))
                 .flatMap(own -> finding == null
                         ? Mono.just(service.notice(own.recipient, own.visit))
                         : service.report(own.recipient, visit, finding, own.colleague))

@@ -1,0 +1,132 @@
+package org.bandeng.visit;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongFunction;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.community.StaffId;
+import org.bandeng.data.JobHandler;
+import org.bandeng.data.JobScheduler;
+import org.bandeng.notification.Notice;
+import org.bandeng.notification.NotificationService;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.annotation.Transactional;
+import reactor.core.publisher.Mono;
+
+/** Passes a colleague's worry about a recipient on, and makes the call due. */
+@Service
+@RequiredArgsConstructor
+public class WorryService implements JobHandler {
+
+    private static final String UNNAMED = "visit-unnamed";
+    private static final Duration TIME_TO_NAME = Duration.ofMinutes(10);
+
+    /** A reply has room for about 600 characters. The page shows all remarks. */
+    private static final int REMARKS_IN_REPLY = 2;
+
+    private final VisitService service;
+    private final VisitRepository visits;
+    private final NotificationService notifications;
+    private final JobScheduler scheduler;
+    private final Clock clock;
+
+    /** Keeps the words, alerts the other colleague, and returns the reply. */
+    @Transactional
+    public Mono<Notice> remark(Recipient recipient, Visit visit, String words, StaffId by) {
+        Notice remark = remarkNotice(recipient, visit, words).urgent();
+        Notice noted = VisitService.notice("visit-remark-noted", recipient, visit);
+        boolean calls = by.equals(recipient.coordinatorId());
+        return service.requireCall(visit, by)
+                .flatMap(due -> tellOther(recipient, due, calls ? remark : askingForCall(remark, recipient, due), by)
+                        .delayUntil(unreached ->
+                                unreached.isEmpty() || calls ? Mono.empty() : service.tellDispatchers(recipient, due))
+                        .map(unreached ->
+                                (calls ? askingForCall(noted, recipient, due) : noted).with("staff.name", unreached)))
+                .switchIfEmpty(Mono.defer(() -> tellOther(recipient, visit, remark, by))
+                        .map(unreached -> (visit.status() == Visit.Status.CALL && !calls
+                                        ? noted
+                                        : service.notice(recipient, visit))
+                                .with("staff.name", unreached)))
+                .delayUntil(reply -> visits.add(new Remark(visit.id(), by, words, clock.instant(), true)));
+    }
+
+    /** The usual request for a call says that nobody has seen the person, which need not be true after a worry. */
+    private Notice askingForCall(Notice notice, Recipient recipient, Visit due) {
+        return notice.with("next", notifications.text(Notice.of("visit-remark-call")))
+                .asking(Objects.requireNonNull(service.notice(recipient, due).question()));
+    }
+
+    /** Returns the colleague's name if WeChat cannot reach them. */
+    private Mono<String> tellOther(Recipient recipient, Visit visit, Notice remark, StaffId by) {
+        return service.names(VisitService.colleagues(recipient)
+                .filter(each -> !each.equals(by))
+                .filterWhen(each -> alert(each, remark, recipient, visit).map(told -> !told)));
+    }
+
+    /** An office's {@code templates.yaml} may lack the remark. The template that asks for a call is always there. */
+    private Mono<Boolean> alert(StaffId colleague, Notice remark, Recipient recipient, Visit visit) {
+        Mono<Boolean> askToCall = notifications
+                .alwaysReaches(colleague, remark.name())
+                .flatMap(hasTemplate ->
+                        hasTemplate ? Mono.just(false) : notifications.alwaysReaches(colleague, "visit-call"))
+                .flatMap(helps -> helps
+                        ? notifications.alertStaff(
+                                colleague,
+                                VisitService.notice("visit-call", recipient, visit)
+                                        .urgent())
+                        : Mono.just(false));
+        return notifications.alertStaff(colleague, remark).flatMap(told -> told ? Mono.just(true) : askToCall);
+    }
+
+    /** Puts the other colleagues' current remarks before a reply, because a template carries no words. */
+    public Mono<Notice> withRemarks(Notice reply, StaffId reader) {
+        return visits.knownTo(reader)
+                .concatMap(recipient -> visits.visitsOf(recipient).take(2).concatMap(visit -> visits.remarksOf(visit)
+                        .filter(remark -> remark.isCurrent(visit, clock.instant())
+                                && !remark.staffId().equals(reader))
+                        .takeLast(REMARKS_IN_REPLY)
+                        .map(remark -> notifications.text(remarkNotice(recipient, visit, remark.words())))))
+                .collectList()
+                .filter(remarks -> !remarks.isEmpty())
+                .map(remarks -> Notice.of("visit-remarks")
+                        .with("list", remarks)
+                        .with("text", notifications.text(reply))
+                        .asConfidential())
+                .map(notice -> reply.question() == null ? notice : notice.asking(reply.question()))
+                .defaultIfEmpty(reply);
+    }
+
+    private static Notice remarkNotice(Recipient recipient, Visit visit, String words) {
+        return VisitService.notice("visit-remark", recipient, visit).with("summary", words);
+    }
+
+    /** Waits for a colleague to say whom their bad news is about. If they do not, everybody whom they may have meant is called. */
+    public Mono<Void> awaitName(StaffId colleague) {
+        return scheduler.schedule(UNNAMED, colleague.value(), clock.instant().plus(TIME_TO_NAME));
+    }
+
+    /** Ends the wait for a name. */
+    public Mono<Void> named(StaffId colleague) {
+        return scheduler.cancel(UNNAMED, colleague.value());
+    }
+
+    @Override
+    public Map<String, LongFunction<Mono<Void>>> jobs() {
+        return Map.of(UNNAMED, id -> callAll(new StaffId(id)));
+    }
+
+    private Mono<Void> callAll(StaffId colleague) {
+        return visits.knownTo(colleague)
+                .collectList()
+                .flatMapIterable(all -> all)
+                .concatMap(recipient -> visits.visitsOf(recipient)
+                        .next()
+                        .filter(visit -> visit.status() != Visit.Status.PAUSED
+                                && visit.isCorrectable(clock.instant().minus(TIME_TO_NAME)))
+                        .flatMap(visit -> service.requireCall(visit, null))
+                        .flatMap(due -> service.tell(recipient, due, null)))
+                .then();
+    }
+}

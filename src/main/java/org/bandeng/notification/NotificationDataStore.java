@@ -19,10 +19,10 @@ class NotificationDataStore implements PersonalDataStore {
     public Mono<Void> erase(long resident) {
         return sql.executeEach(
                 resident,
-                // A push to staff quotes the resident's words.
+                // A push that quotes the resident's words names them as its sender.
                 """
                         with erased as (update message set content = '', facts = '{}'
-                            where notice = 'work-danger-unanswered' and facts ->> 'sender' = $1::bigint::text returning id)
+                            where notice <> '' and facts ->> 'sender' = $1::bigint::text returning id)
                         delete from delivery where status in ('pending', 'held') and message_id in (select id from erased)""",
                 "delete from home_visit_task where resident_id = $1",
                 "delete from delivery_attempt where message_id in (select id from message where resident_id = $1)",

@@ -75,15 +75,27 @@ english-danger-well: Call 119 and 120 now. Nobody must climb down, not even on a
 english-danger-cardiac-arrest: Call 120 now, on speaker. If they do not respond and are not breathing normally, lay them flat and push hard on the centre of the chest, twice a second, without stopping.
 english-danger-drowning: Call 120 and 119 now. Stay out of the water and off the ice; hold out a pole or throw a rope.
 english-danger-lift: Press the alarm button and call 110 now. Do not force the doors or climb out.
+english-danger-smoke-in-lift: Call 119 now. In the lift, press the alarm, stay low and cover your nose and mouth. Do not force the doors or light a flame. Outside it, keep out of the smoke.
 english-danger-flood: Call 119 now if anybody is trapped. Take the stairs to a higher floor, and keep away from the water, the garage and anything electric.
 english-danger-height: Call 110 and 119 now. Do not shout, grab them or climb out after them.
 english-danger-poisoning: Call 120 now, even if all seems well. Do not force vomiting or give anything to drink.
 english-danger-self-harm: Thank you for telling me. Nobody should be alone with this, so ask somebody to come. Call the helpline {phone}, or 120 or 110 now if a life is at risk.
 english-danger-choking: Call 120 now. If they cannot cough, lean them forward and strike firmly between the shoulder blades; if they stop responding, push hard and fast on the chest.
-english-danger-burn: Call 120 now. Cool the burn under running water for 20 minutes, and put nothing on it.
+english-danger-burn: Call 120 now. Get away from the heat. Cool the burn under running water for 20 minutes, and put nothing on it.
 english-danger-wound: Call 120 now. Press firmly on any bleeding except an eye, and do not move the person unless the spot is unsafe.
+english-danger-maternal-bleeding: Call 120 now. The mother should lie on her left side and keep warm. Use a pad, put nothing inside, and pull on nothing. Press only on a wound elsewhere.
 english-danger-illness: Call 120 now. No food, drink or driving. If somebody does not respond and is not breathing normally, push hard and fast on the centre of their chest.
 english-danger-missing: Call 110 now; there is no need to wait 24 hours. Leave one adult where they were last seen.
+english-helpline: Nobody should be alone with this. The helpline is {phone}.
+# 现场危险，又有人伤了、病了：跟在现场那一句后面。
+english-ambulance: Call 120 too.
+english-first-aid-cardiac-arrest: If you safely can, push hard and fast on the chest if they are not breathing normally.
+english-first-aid-choking: If you safely can, strike between the shoulder blades if they cannot cough.
+english-first-aid-poisoning: Do not force vomiting or give anything to drink.
+english-first-aid-burn: If you safely can, cool the burn under running water for 20 minutes.
+english-first-aid-wound: If you safely can, press firmly on any bleeding except an eye.
+english-first-aid-maternal-bleeding: In a safe spot, the mother should lie on her left side and keep warm.
+english-first-aid-illness: If you safely can, push hard on the chest only if they neither respond nor breathe normally.
 
 # 下面是认得的英文说法，用 / 隔开，不分大小写；长的写在前面。
 # 看得出是英文的词。和拼音一样的（a、you、he、can）不要写。

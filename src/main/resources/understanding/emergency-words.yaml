@@ -63,7 +63,7 @@ evidence:
     words: [气, 氣, 味, 臭, 煤, 炭, 碳, 炉, 灶, 瓦斯, 罐, 钢瓶, 阀, 热水器, 报警器, 漏, 嘶, 熏, 烟, 火盆, 炕, 发电机, 车库, gas]
     except: [生气, 天气, 客气, 脾气, 力气, 运气, 暖气]
   electric:
-    words: [电, 電, 线, 線, 缆, 插, 闸, 火花, 打火, 麻, 变压器, 高压, 灯杆, 路灯, wire, electr]
+    words: [电, 電, 线, 線, 缆, 插, 闸, 空开, 开关, 漏保, 保险, 火花, 打火, 麻, 变压器, 高压, 灯杆, 路灯, wire, electr]
     except: [停电, 没电, 来电, 电话, 电梯, 电视, 麻烦, 麻将]
   well:
     words: [井, 坑, 洞, 池, 窖, 沟, 盖, 窟窿, 下水道, 管道, 塌, 陷, 掉, 沙井, manhole]
@@ -95,7 +95,7 @@ evidence:
     words: [不醒, 没醒, 唔醒, 不太醒, 弄醒, 摇醒, 昏, 晕倒, 晕过, 晕了, 厥, 休克, 不省, 人事, 意识, 知觉, 没反应, 没反映, 反应没, 没有反应, 不应, 唔应, 不答应, 不理, 不吭, 没声, 没动静, 不动了, 也不动, 不动弹, 叫不, 喊不, 不睁, 闭着, 闭上,
       倒地, 倒下, 倒在, 倒了, 栽, 瘫, 软了, 软塌, 软的, 耷拉, 迷糊, 哼, 人中, 侧躺, 不行了, 呼噜, 呼吸, 喘, 没气, 不来气, 不上气, 冇反应, 晕低, 发紫, 发乌, 发灰, 青紫, 乌青, 胸, 心脏, 心口, 心梗, 心窝, 心绞, unconscious, collapsed, passed out]
   bleeding:
-    words: [血, 伤口, 口子, 割, 划, 切, 捅, 砍, 扎, 插着, 刀, 破了, 豁, 包扎, 纱布, 绷带, 染红, 红了一, 是红的, bleed, blood]
+    words: [血, 伤口, 口子, 割, 划, 切, 捅, 砍, 扎, 插着, 刀, 破了, 豁, 包扎, 纱布, 绷带, 染红, 见红, 红了一, 是红的, bleed, blood]
     except: [血压, 血糖, 血脂, 血管, 血栓, 血氧, 贫血, 脑溢血, 脑出血, 吐血, 咳血, 放血, 没流血, 没有流血, 没出血, 没有出血, 不流血, 管破了, 管子破了, 片破了, 羊水破了, 计划, 一切]
   burn:
     words: [烫, 燙, 汤伤, 烧, 燒, 燎, 灼, 火, 焦, 着了, 开水, 滚水, 热水, 热油, 蒸汽, 泡, 皮, 汤, 油, 粥, 浇, 泼, 溅, 壶, 锅, 酸, 碱, burn, scald]
@@ -114,6 +114,29 @@ evidence:
   heating:
     words: [暖气, 暖氣, 地暖, 供暖, 取暖管, 供热, 热力, 分水器, radiator]
     except: [不是暖气]
+  pipe:
+    words: [水管, 管子, 管道, 爆管, 管爆, 管崩, 管裂, 管炸, 暖气, 地暖, 分水器, 阀, 龙头]
+  hot-water:
+    words: [烫, 燙, 开水, 滚水, 沸水, 热水, 蒸汽, 暖气水]
+    except: [没烫, 没有烫, 没被烫, 不烫, 热水器, 热水管, 开水龙头, 开水阀]
+  limb:
+    words: [胳膊, 臂, 腕, 肘, 手, 腿, 膝, 脚, 腳, 肢]
+    except: [手机, 手术, 用手, 松手, 动手, 洗手, 手按, 手捂, 手压]
+  cut:
+    words: [割, 切, 划, 捅, 砍, 扎, 咬, 磕破, 头上, 鼻血, " cut ", stabbed]
+    except: [侧切, 一切, 计划, 挣扎, 咬牙, 咬着牙, cut the cord]
+  pregnancy:
+    words: [孕, 产妇, 临产, 早产, 流产, 小产, 难产, 产后, 预产期, 临盆, 分娩, 要生, 快生, 刚生, 在生, 家生了, 里生了, 经生了, 生完, 生下, 生孩子, 生娃, 月子, 羊水, 破水, 宫缩, 胎盘, 脐带,
+      pregnan, in labo, into labo, birth, miscarr, contractions, waters broke, water broke, baby is coming]
+    except: [没怀孕, 避孕, 生气, 生病, 生火, 生下楼, 生下来就, 破水管, not pregnant, birthday]
+  smoke:
+    words: [烟, 煙, 焦味, 糊味, 烧焦, smoke, smoky]
+    except: [没烟, 没有烟, 没冒烟, 没有冒烟, 没看到烟, 没见烟, 没闻到烟, 没有焦味, 没有糊味, 抽烟, 吸烟, 根烟, 支烟, 香烟, 烟头, 买烟, no smoke, any smoke, i smoke, to smoke]
+  in-lift:
+    words: [电梯里, 电梯内, 在电梯, 轿厢, 电梯困, 困电梯, 电梯卡, 電梯, in the lift, in a lift, in lift, inside the lift, lift is stuck, lift stuck,
+      in the elev, in an elev, in elev, inside the elev, elevator is stuck, elevator stuck, lift has stopped, lift stopped, elevator has stopped, elevator stopped,
+      between floors, are inside, trapped inside, stuck inside]
+    except: [电梯口, 电梯厅, 电梯间]
   may-fall:
     words: [要掉, 快掉, 会掉, 再掉, 还在掉, 往下掉, 要塌, 快塌, 要倒, 快倒, 砸下来, 悬着, 悬在, 悬空, 摇摇欲坠, 摇摇晃晃]
     except: [不会掉, 不要掉, 不要倒, 要倒垃圾, 要倒水]

@@ -14,7 +14,9 @@ final class CardText {
     private static final Pattern CALL = Pattern.compile("【([^【】]*)】");
     private static final Pattern STRAY_MARK = Pattern.compile("[【】{}]");
     private static final Pattern NUMBER = Pattern.compile("(?<![0-9])(?:110|119|120)(?![0-9])");
+    private static final Pattern TOURNIQUET = Pattern.compile("勒|止血带");
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=[。！])");
+    private static final Pattern MARKED_SENTENCE_END = Pattern.compile("(?<=[。！]|[。！]】)(?![^【]*】)");
 
     private final StringBuilder said = new StringBuilder();
     private final String helpline;
@@ -36,6 +38,18 @@ final class CardText {
         return SENTENCE_END.splitAsStream(text);
     }
 
+    /** Keeps the sentences that say to call, and this many of the others. */
+    static String shortened(String text, int sentences) {
+        StringBuilder kept = new StringBuilder();
+        int others = 0;
+        for (String sentence : MARKED_SENTENCE_END.splitAsStream(text).toList()) {
+            if (CALL.matcher(sentence).matches() || others++ < sentences) {
+                kept.append(sentence);
+            }
+        }
+        return kept.toString();
+    }
+
     /** Leaves out the passages that say to call this number and no other. */
     static String withoutCallTo(String number, String text) {
         return CALL.matcher(text)
@@ -43,6 +57,13 @@ final class CardText {
                                 && !namesNumber(call.group().replace(number, ""))
                         ? ""
                         : "$0");
+    }
+
+    static String withoutTourniquet(String text) {
+        return MARKED_SENTENCE_END
+                .splitAsStream(text)
+                .filter(TOURNIQUET.asPredicate().negate())
+                .collect(Collectors.joining());
     }
 
     static boolean namesNumber(String text) {
@@ -53,7 +74,8 @@ final class CardText {
     String add(String text) {
         String worded = CALL.matcher(text.replace(HELPLINE, helpline))
                 .replaceAll(call -> called || repeatsNumber(call.group()) ? "" : "$1");
-        String added = sentences(worded).filter(sentence -> !has(sentence)).collect(Collectors.joining());
+        String added =
+                sentences(worded).distinct().filter(sentence -> !has(sentence)).collect(Collectors.joining());
         said.append(added);
         return added;
     }

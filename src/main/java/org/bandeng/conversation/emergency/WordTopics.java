@@ -34,9 +34,13 @@ final class WordTopics {
         boolean hurt = triage.casualty() != Triage.Casualty.NONE;
         boolean seizure = hurt && words.contains(CardEvidence.SEIZURE) && hazard != Hazard.CARDIAC_ARREST;
         boolean collapse = triage.casualty() == Triage.Casualty.OTHER && words.contains(CardEvidence.UNRESPONSIVE);
+        boolean ill = triage.hazards().stream()
+                .filter(Hazard::isMedical)
+                .limit(1)
+                .anyMatch(each -> each == Hazard.ILLNESS || each == Hazard.MATERNAL_BLEEDING);
         return Stream.of(
                         seizure ? SEIZURE : "",
-                        collapse && !seizure && hazard == Hazard.ILLNESS ? UNCONSCIOUS : "",
+                        collapse && !seizure && ill ? UNCONSCIOUS : "",
                         temperature(triage, words),
                         words.contains(CardEvidence.HEATING) && hazard == Hazard.FLOOD ? HEATING_PIPE : "")
                 .filter(topic -> !topic.isEmpty())

@@ -9,7 +9,7 @@ import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
-import org.bandeng.conversation.emergency.CardAdvice;
+import org.bandeng.conversation.emergency.EnglishAdvice;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
@@ -50,12 +50,10 @@ public class EnglishHandlers implements CommandHandlers {
     }
 
     private static TurnResult withAdvice(TurnResult result, EnglishCommand command, MessageContext context) {
-        TurnResult advised = result;
-        for (String hazard : command.hazards()) {
-            advised = advised.with(ReplyPart.Kind.DANGER.of(
-                    CardAdvice.englishLine(context.release().notices(), hazard)));
-        }
-        return advised;
+        return command.hazards().isEmpty()
+                ? result
+                : result.with(ReplyPart.Kind.DANGER.of(
+                        EnglishAdvice.of(context.release().notices(), command.hazards())));
     }
 
     /** Details become a part of the ticket's text, and other words only of its history. */

@@ -19,6 +19,7 @@ import org.bandeng.community.OpenId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.emergency.CardAdvice;
+import org.bandeng.conversation.emergency.EnglishAdvice;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogEngine;
 import org.bandeng.dialog.Input;
@@ -114,8 +115,7 @@ public class OutageAlarm {
             alertGroup("robot-outage-more", words);
         }
         if (PlainText.isForeign(words) && EnglishSigns.in(words).isPresent()) {
-            return Optional.of(
-                    CardAdvice.englishLine(dialogs.notices(), now.hazard().code()));
+            return Optional.of(EnglishAdvice.of(dialogs.notices(), now.hazards()));
         }
         CardAdvice.Line line = known == null ? CardAdvice.Line.FIRST_ADVICE : CardAdvice.Line.STANDING;
         String advice = String.join(

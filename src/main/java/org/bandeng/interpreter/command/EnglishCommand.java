@@ -4,20 +4,21 @@ import java.util.List;
 import java.util.Locale;
 import lombok.With;
 import org.bandeng.dialog.Input;
+import org.bandeng.nlu.danger.Hazard;
 
 /**
  * A step of the main loop in English.
  *
  * @param ticket the number of the ticket that gets the words; empty if there is none yet
  * @param words with the place, the category and the priority that the ticket is to get, if any
- * @param hazards the codes of the dangers whose lines open the reply
+ * @param hazards the dangers whose advice opens the reply, the leading one first
  * @param score 1 to 5 for a rating
  */
 public record EnglishCommand(
         Kind kind,
         String ticket,
         Input.Words words,
-        @With List<String> hazards,
+        @With List<Hazard> hazards,
         @With int score) implements Command {
 
     public EnglishCommand(Kind kind, String ticket, Input.Words words) {

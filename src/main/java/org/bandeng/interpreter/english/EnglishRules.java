@@ -17,6 +17,7 @@ import org.bandeng.interpreter.command.EnglishCommand.Kind;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.nlu.danger.EnglishSigns;
 import org.bandeng.nlu.danger.Hazard;
+import org.bandeng.nlu.danger.Triage;
 
 /** Chooses the step for an English message. The first rule that fits counts, and none of them ends a ticket. Pure. */
 public final class EnglishRules {
@@ -126,7 +127,8 @@ public final class EnglishRules {
                 // Staff and the later advice need both messages, because neither tells the danger alone.
                 words = words.withText(earlier.orElseThrow().words() + ". " + words.text());
             }
-            return new EnglishCommand(Kind.ALARM, "", words).withHazards(List.of(hazard.code()));
+            List<Hazard> all = Triage.NONE.afterEnglish(words.text()).hazards();
+            return new EnglishCommand(Kind.ALARM, "", words).withHazards(all.isEmpty() ? List.of(hazard) : all);
         });
     }
 
@@ -333,21 +335,15 @@ public final class EnglishRules {
                 && (isOfCategory(ticket) || (said.category().isEmpty() && !said.has("also")));
     }
 
-    /** Every reply during an emergency opens with its line. A danger of another kind adds its own, because it needs other help. */
+    /** Every reply during an emergency opens with the advice for all that is known of it. */
     private EnglishCommand withAdvice(EnglishCommand step) {
         if (alarm().isEmpty() || !step.hazards().isEmpty()) {
             return step;
         }
-        Hazard leading = message.after(alarm().get().triage()).hazard();
-        Optional<Hazard> further = said.hazard()
-                .filter(other -> other != Hazard.GENERAL && !other.kind().equals(leading.kind()));
-        // Whatever else happens, people in a lift must not force their way out.
-        Optional<Hazard> trapped = EnglishSigns.in(alarm().get().words()).filter(Hazard.LIFT::equals);
-        return step.withHazards(Stream.of(Optional.of(leading), further, trapped)
-                .flatMap(Optional::stream)
-                .distinct()
-                .map(Hazard::code)
-                .toList());
+        List<Hazard> all = message.after(alarm().get().triage())
+                .afterEnglish(message.written())
+                .hazards();
+        return step.withHazards(all.isEmpty() ? List.of(Hazard.GENERAL) : all);
     }
 
     private boolean corrects(KnownTicket ticket) {

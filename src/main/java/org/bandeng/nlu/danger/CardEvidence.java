@@ -32,6 +32,13 @@ public enum CardEvidence {
     COLD,
     HANGING,
     HEATING,
+    PIPE,
+    HOT_WATER,
+    LIMB,
+    CUT,
+    PREGNANCY,
+    SMOKE,
+    IN_LIFT,
     MAY_FALL,
     PERSON_MISSING,
     SELF_HARM;
@@ -57,7 +64,7 @@ public enum CardEvidence {
     static Set<CardEvidence> of(Hazard hazard) {
         return switch (hazard) {
             case GENERAL, LIFT -> Set.of();
-            case FIRE, PAN_FIRE, TRAPPED_BY_FIRE, BATTERY -> Set.of(FIRE);
+            case FIRE, PAN_FIRE, TRAPPED_BY_FIRE, BATTERY, SMOKE_IN_LIFT -> Set.of(FIRE);
             case GAS, CARBON_MONOXIDE -> Set.of(GAS);
             case LIVE_WIRE -> Set.of(ELECTRIC);
             case WELL -> Set.of(WELL);
@@ -68,6 +75,7 @@ public enum CardEvidence {
             case MISSING -> Set.of(MISSING);
             case HEIGHT -> Set.of(HEIGHT);
             case ILLNESS, WOUND, CHOKING, POISONING -> OF_THE_BODY;
+            case MATERNAL_BLEEDING -> Set.of(PREGNANCY);
             case BURN -> Set.of(BURN);
             case CARDIAC_ARREST -> Set.of(NO_BREATHING);
             case SELF_HARM, SELF_HARM_MEANS, SELF_HARM_WOUND -> Set.of(SELF_HARM);

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bandeng.chinese.EnglishText;
 import org.bandeng.nlu.PlainText;
 
@@ -55,7 +56,28 @@ public final class EnglishSigns {
 
     /** Finds the hazard that the message states as present. */
     public static Optional<Hazard> in(String message) {
-        return LATIN_WORD.matcher(message).find() ? SHIPPED.find(plain(message)) : Optional.empty();
+        return stated(message).findFirst();
+    }
+
+    /** Finds the leading hazard, a lift or an attacker beside it, and the gravest injury. Other signs mostly tell the same danger again. */
+    static List<Hazard> allIn(String message) {
+        List<Hazard> all =
+                stated(message).filter(each -> each != Hazard.GENERAL).toList();
+        // Blows on the back do not help somebody who chokes on fumes.
+        boolean fumes = all.contains(Hazard.FIRE) || all.contains(Hazard.GAS);
+        return Stream.of(
+                        all.stream().limit(1),
+                        all.stream().filter(each -> each == Hazard.LIFT || each == Hazard.VIOLENCE),
+                        all.stream()
+                                .filter(each -> each.isMedical() && !(fumes && each == Hazard.CHOKING))
+                                .limit(1))
+                .flatMap(some -> some)
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<Hazard> stated(String message) {
+        return LATIN_WORD.matcher(message).find() ? SHIPPED.find(plain(message)) : Stream.empty();
     }
 
     /** Returns whether the message has a sign at all, be it denied, feared or past. */
@@ -68,7 +90,7 @@ public final class EnglishSigns {
     /** Returns whether the advice for a hazard replaces that for an earlier one. One that the list lacks keeps its lead. */
     static boolean outranks(Hazard later, Hazard earlier) {
         List<Hazard> order = List.copyOf(SHIPPED.signs.keySet());
-        return order.indexOf(later) < order.indexOf(earlier);
+        return order.indexOf(later) < order.indexOf(earlier == Hazard.MATERNAL_BLEEDING ? Hazard.WOUND : earlier);
     }
 
     /** Leaves words, single spaces, commas and full stops. Whoever "can not breathe" is conscious, so that must not contain "not breathe". */
@@ -83,11 +105,10 @@ public final class EnglishSigns {
         return SHIPPED.everyday.matcher(text.strip()).replaceAll("_");
     }
 
-    private Optional<Hazard> find(String text) {
+    private Stream<Hazard> find(String text) {
         return signs.entrySet().stream()
                 .filter(sign -> sign.getValue().matcher(text).results().anyMatch(found -> isStated(found, text)))
-                .map(Map.Entry::getKey)
-                .findFirst();
+                .map(Map.Entry::getKey);
     }
 
     private boolean isStated(MatchResult sign, String text) {

@@ -20,12 +20,16 @@ public enum Hazard {
     FLOOD("water"),
     COLLAPSE("collapse"),
     LIFT("lift"),
+    /** Somebody is shut in a lift beside smoke, fire or gas. */
+    SMOKE_IN_LIFT("fire"),
     VIOLENCE("crime"),
     MISSING("missing"),
     /** The writer sees somebody who may fall or jump. */
     HEIGHT("help"),
     ILLNESS("injury"),
     WOUND("injury"),
+    /** A woman bleeds before, during or after a birth. */
+    MATERNAL_BLEEDING("injury"),
     BURN("injury"),
     CHOKING("injury"),
     POISONING("injury"),

@@ -15,6 +15,7 @@ import static org.bandeng.nlu.danger.Hazard.HEIGHT;
 import static org.bandeng.nlu.danger.Hazard.ILLNESS;
 import static org.bandeng.nlu.danger.Hazard.LIFT;
 import static org.bandeng.nlu.danger.Hazard.LIVE_WIRE;
+import static org.bandeng.nlu.danger.Hazard.MATERNAL_BLEEDING;
 import static org.bandeng.nlu.danger.Hazard.MISSING;
 import static org.bandeng.nlu.danger.Hazard.PAN_FIRE;
 import static org.bandeng.nlu.danger.Hazard.POISONING;
@@ -88,7 +89,7 @@ final class HazardRules {
             Set.of(LIFT),
             Set.of(COLLAPSE, DROWNING, FLOOD),
             Set.of(CARDIAC_ARREST),
-            Set.of(CHOKING, POISONING, SELF_HARM_WOUND),
+            Set.of(CHOKING, POISONING, SELF_HARM_WOUND, MATERNAL_BLEEDING),
             Set.of(HEIGHT),
             Set.of(ILLNESS, WOUND, BURN, SELF_HARM_MEANS));
 

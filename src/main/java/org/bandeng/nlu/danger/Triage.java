@@ -2,7 +2,6 @@ package org.bandeng.nlu.danger;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.nlu.PlainText;
@@ -57,9 +56,8 @@ public record Triage(
         if (words.isBlank()) {
             return this;
         }
-        Optional<Hazard> english = EnglishSigns.in(words).filter(any -> PlainText.isForeign(words));
-        if (english.isPresent()) {
-            return with(english.get());
+        if (PlainText.isForeign(words) && EnglishSigns.in(words).isPresent()) {
+            return afterEnglish(words);
         }
         List<String> recent = Stream.concat(
                         unexplained.stream().skip(unexplained.size() < READ_TOGETHER ? 0 : 1), Stream.of(words))
@@ -69,31 +67,37 @@ public record Triage(
         Findings together = unexplained.isEmpty() || namesScene(message)
                 ? message
                 : Findings.in(String.join("，", recent), analyses);
-        List<Hazard> all = HazardRules.apply(hazards.isEmpty() ? first(message, together) : hazards, together);
+        List<Hazard> named = HazardRules.apply(hazards.isEmpty() ? first(message, together) : hazards, together);
+        Casualty hurt = casualtyAfter(named, together);
+        Set<CardEvidence> allWords = CardEvidence.union(evidence, together.evidence());
+        List<Hazard> all = HazardCombinations.apply(hazard(), named, allWords, hurt != Casualty.NONE);
         Hazard leading = all.isEmpty() ? Hazard.GENERAL : all.get(0);
         return new Triage(
                 all,
-                casualtyAfter(all, together),
+                hurt,
                 RescueCalls.isStatedFor(leading, words) || (isCalledFor(leading) && !RescueCalls.isStillNeeded(words)),
                 RescueCalls.isStatedOnlyForAmbulance(words) || (ambulanceCalled && !RescueCalls.isStillNeeded(words)),
-                CardEvidence.union(evidence, together.evidence()),
+                allWords,
                 all.isEmpty() ? recent : List.of());
     }
 
-    /** The models cannot read English. Its word list gives the hazard, and the order in which hazards lead. */
-    private Triage with(Hazard named) {
-        if (named == Hazard.GENERAL) {
+    /** Adds an English message, which the models cannot read. A word list gives the hazards, and the order in which they lead. */
+    public Triage afterEnglish(String words) {
+        List<Hazard> named = new ArrayList<>(hazards);
+        for (Hazard each : EnglishSigns.allIn(words)) {
+            named.add(named.isEmpty() || EnglishSigns.outranks(each, named.get(0)) ? 0 : named.size(), each);
+        }
+        if (named.isEmpty()) {
             return this;
         }
-        List<Hazard> all = new ArrayList<>(hazards);
-        all.add(EnglishSigns.outranks(named, hazard()) ? 0 : all.size(), named);
-        return new Triage(
-                all.stream().distinct().toList(),
-                casualtyOf(named),
-                isCalledFor(all.get(0)),
-                ambulanceCalled,
-                evidence,
-                List.of());
+        Casualty hurt = named.stream()
+                .map(this::casualtyOf)
+                .filter(each -> each != Casualty.NONE)
+                .findFirst()
+                .orElse(casualty);
+        Set<CardEvidence> allWords = CardEvidence.union(evidence, CardEvidence.in(words));
+        List<Hazard> all = HazardCombinations.apply(hazard(), named, allWords, hurt != Casualty.NONE);
+        return new Triage(all, hurt, isCalledFor(all.get(0)), ambulanceCalled, allWords, List.of());
     }
 
     /** Such a message needs no earlier words, and an earlier report of a broken lift must not outrank its fire. */

@@ -141,9 +141,17 @@ class DangerOnFormsIT extends TownStories {
     }
 
     @ParameterizedTest
-    @CsvSource({"插座冒火花，已更换, 0", "燃气软管漏气，换了新管, 0", "灯换了，旁边配电箱在冒烟, 1", "屋里老人晕倒了，灯换好了, 1"})
-    void aRepairedFaultWakesNobody(String result, int raised) throws Exception {
-        String job = jobPage(lamp());
+    @CsvSource(delimiter = '|', textBlock = """
+            我家插座坏了 | 插座冒火花，已更换 | 0
+            我家燃气灶打不着火 | 燃气软管漏气，换了新管 | 0
+            楼道灯坏了 | 灯换了，旁边配电箱在冒烟 | 1
+            楼道灯坏了 | 屋里老人晕倒了，灯换好了 | 1
+            楼道灯坏了 | 楼道里煤气味很重，灯换好了 | 1
+            水管爆了，水止不住 | 水管爆了，已经换好 | 1
+            水管爆了，水止不住 | 阀门关了，屋里老人晕倒了叫不醒 | 2
+            """)
+    void onlyTheJobsOwnFaultWakesNobody(String report, String result, int raised) throws Exception {
+        String job = jobPage(li.reports("5号楼1单元101" + report));
         phone.post(job + "/accept", Map.of());
 
         assertThat(phone.post(job + "/resolve", Map.of("words", result)).statusCode())

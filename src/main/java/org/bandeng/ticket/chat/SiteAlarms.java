@@ -11,6 +11,7 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.Sql;
 import org.bandeng.dialog.Script;
+import org.bandeng.nlu.danger.HazardWords;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
@@ -46,23 +47,34 @@ public class SiteAlarms {
     public record Alarm(@Nullable TicketNumber number, FormDangers.Danger danger) {}
 
     /**
-     * Returns empty if the words tell of no danger, or if the job is an emergency itself.
+     * Returns empty if the words tell of no danger, or only of the one for which the job is an emergency.
      *
      * @param done whether the form reports the job done
      */
     public Mono<Alarm> raise(Ticket job, String words, boolean done, String writer, Actor actor) {
-        if (job.urgent()) {
-            return Mono.empty();
-        }
-        return dangers.alarmIn(words).flatMap(danger -> places.directory()
-                .filterWhen(any -> done ? outlastsRepair(danger, words) : Mono.just(true))
-                .flatMap(directory -> openOnce(job, words, placeOf(job, words, directory), writer, actor))
-                .delayUntil(opened -> live.publish(job.resident()).onErrorComplete())
-                .map(number -> new Alarm(number, danger))
-                .defaultIfEmpty(new Alarm(null, danger)));
+        return dangers.alarmIn(words)
+                .filterWhen(danger -> job.urgent() ? isFurther(danger, words, job) : Mono.just(true))
+                .flatMap(danger -> places.directory()
+                        .filterWhen(any ->
+                                done && names(job.summary(), danger) ? outlastsRepair(danger, words) : Mono.just(true))
+                        .flatMap(directory -> openOnce(job, words, placeOf(job, words, directory), writer, actor))
+                        .delayUntil(opened -> live.publish(job.resident()).onErrorComplete())
+                        .map(number -> new Alarm(number, danger))
+                        .defaultIfEmpty(new Alarm(null, danger)));
     }
 
-    /** A result names the fault and then its repair: 插座冒火花，已更换. A fault that comes later, or alone, is still there. */
+    private Mono<Boolean> isFurther(FormDangers.Danger danger, String words, Ticket emergency) {
+        return dangers.find(emergency.summary())
+                .filter(known -> known.kind().equals(danger.kind()))
+                .hasElement()
+                .map(known -> !known && names(words, danger));
+    }
+
+    private static boolean names(String text, FormDangers.Danger danger) {
+        return HazardWords.kindsIn(text).contains(danger.kind());
+    }
+
+    /** A result names the job's own fault and then its repair: 插座冒火花，已更换. A fault that comes later, or alone, is still there. */
     private Mono<Boolean> outlastsRepair(FormDangers.Danger danger, String result) {
         List<String> clauses = Clauses.itemized(result);
         return clauses.size() > 1 && REPAIRABLE.contains(danger.kind())

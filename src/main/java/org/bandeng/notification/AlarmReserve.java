@@ -24,14 +24,13 @@ class AlarmReserve {
     private final ObjectProvider<TicketNoticeReview> tickets;
     private final Sql sql;
 
-    /** Returns whether the message must leave the last one. */
+    /** Returns whether the message must leave the last one; empty if its recipient needs no reserve. */
     Mono<Boolean> appliesTo(PendingMessage message) {
         return staff.findByResident(message.resident())
                 .flatMap(colleague -> quota.statusOf(message.resident()))
                 .filter(status -> !CALLS.stream().allMatch(call -> hasTemplate(status, call)))
                 .flatMap(status ->
-                        message.urgent() && !message.notice().equals(DETAILS) ? isFollowUp(message) : Mono.just(true))
-                .defaultIfEmpty(false);
+                        message.urgent() && !message.notice().equals(DETAILS) ? isFollowUp(message) : Mono.just(true));
     }
 
     private boolean hasTemplate(QuotaStatus status, String notice) {

@@ -71,7 +71,7 @@ class MessageSender {
     /** The held follow-ups of one alarm must not take the messages that another needs, so they go into the summary. */
     private Mono<Boolean> keepsItsTurn(PendingMessage message) {
         boolean released = message.urgent() && message.waited() && message.attempt() == 1;
-        return (released ? alarmReserve.appliesTo(message) : Mono.just(false))
+        return (released ? alarmReserve.appliesTo(message).defaultIfEmpty(false) : Mono.just(false))
                 .flatMap(followUp -> followUp ? queue.makeOrdinary(message).thenReturn(false) : Mono.just(true));
     }
 
@@ -105,10 +105,13 @@ class MessageSender {
 
     /** Makes and records one attempt; empty if the route's quota is used up. */
     private Mono<Outcome> attempt(PendingMessage message, DeliveryRoute route) {
-        return (route.equals(DeliveryRoute.SERVICE) ? alarmReserve.appliesTo(message) : Mono.just(false))
-                .zipWhen(scarce -> scarce ? sparing(message) : Mono.just(Summary.only(message)))
+        return (route.equals(DeliveryRoute.SERVICE) ? alarmReserve.appliesTo(message) : Mono.<Boolean>empty())
+                .singleOptional()
+                .zipWhen(scarce -> scarce.map(leavesLast -> leavesLast ? sparing(message) : alarming(message))
+                        .orElseGet(() -> Mono.just(Summary.only(message))))
                 .timeout(timeouts.delivery())
-                .flatMap(prepared -> attempt(prepared.getT2(), route, prepared.getT1()));
+                .flatMap(prepared ->
+                        attempt(prepared.getT2(), route, prepared.getT1().orElse(false)));
     }
 
     private Mono<Outcome> attempt(Summary summary, DeliveryRoute route, boolean leavesLast) {
@@ -136,11 +139,19 @@ class MessageSender {
                 .flatMap(any -> summaries.startingWith(message))
                 .zipWhen(
                         summary -> messageQuota.hasExactly(2, message.resident()),
-                        (summary, asks) -> asks
-                                ? summary.withMessage(summary.message()
-                                        .withText(summary.message().text() + "\n"
-                                                + texts.notices().render("held-from-now", Map.of())))
-                                : summary);
+                        (summary, asks) -> asks ? summary.withMessage(askingForAWord(summary.message())) : summary);
+    }
+
+    /** An alarm's true address, or the next alarm, may follow, so one that leaves no message for them asks for a word too. */
+    private Mono<Summary> alarming(PendingMessage alarm) {
+        return Flux.just(1, 2)
+                .concatMap(left -> messageQuota.hasExactly(left, alarm.resident()))
+                .reduce(Boolean::logicalOr)
+                .map(asks -> Summary.only(asks ? askingForAWord(alarm) : alarm));
+    }
+
+    private PendingMessage askingForAWord(PendingMessage message) {
+        return message.withText(message.text() + "\n" + texts.notices().render("held-from-now", Map.of()));
     }
 
     /** Renews the lease until it is cancelled. */

@@ -52,7 +52,7 @@ class AlarmReserveIT extends TownStories {
 
         TestResident.of(program).says(FIRE);
 
-        assertThat(pushes()).hasSize(5).last().asString().contains("着火了");
+        assertThat(pushes()).hasSize(5).last().asString().contains("着火了", "回一句话");
         fitterZhao.says("在");
         assertThat(pushes()).hasSize(6).last().asString().contains("地板都泡了", "门开着");
     }

@@ -23,7 +23,8 @@ final class ResidenceColumns {
     private static final Pattern STATUS = Pattern.compile("(?:本人|当前)?(?:(?:人员|住户|居民)?状态|(?:居住|入住)(?:状态|情况|状况))");
 
     /** In or after such a header, 状态 and 迁出时间 may be about somebody or something else. */
-    private static final Pattern OTHER_SUBJECT = Pattern.compile("配偶|老伴|[夫妻父母婚车]|子女|户[籍口]|租[户客赁]|出租|党");
+    private static final Pattern OTHER_SUBJECT =
+            Pattern.compile("[配丧]偶|老伴|爱人|[夫妻父母儿婚车]|子女|[家亲遗]属|失独|户[籍口]|租[户客赁]|出租|党");
 
     private final Set<Table.Column> own = new HashSet<>();
     private final List<Table.Column> all = new ArrayList<>();
@@ -64,7 +65,10 @@ final class ResidenceColumns {
                 .orElse(-1);
         boolean ownGroup = column.group().isEmpty()
                 || names.stream().anyMatch(each -> each.group().equals(column.group()));
+        // A bracket may name anybody, unless it gives the form of a date.
+        boolean qualified = column.header().matches(".*[（(](?![年Yy]|是/否).*");
         return !ownGroup
+                || qualified
                 || table.columns().stream()
                         .filter(each -> each.index() > name && each.index() <= column.index())
                         .anyMatch(each -> changesSubject(each, column));

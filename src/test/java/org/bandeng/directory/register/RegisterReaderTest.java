@@ -325,6 +325,9 @@ class RegisterReaderTest {
             配偶,居住状态 | 李四,已故
             户籍地,迁出时间 | 南京,2020-03-01
             车位,状态 | B23,已退租
+            是否丧偶,去世时间 | 是,2020-03-01
+            爱人,是否去世 | 李四,是
+            状态（保姆） | 已搬走
             """)
     void anUnclearColumnRemovesOnlyIfChosen(String headers, String cells) {
         String file = "房号,姓名,%s\n3-2-101,张三,%s".formatted(headers, cells);

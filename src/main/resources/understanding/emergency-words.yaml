@@ -123,12 +123,12 @@ evidence:
     words: [胳膊, 臂, 腕, 肘, 手, 腿, 膝, 脚, 腳, 肢]
     except: [手机, 手术, 用手, 松手, 动手, 洗手, 手按, 手捂, 手压]
   cut:
-    words: [割, 切, 划, 捅, 砍, 扎, 咬, 磕破, 头上, 鼻血, " cut ", stabbed]
+    words: [割, 切, 划, 捅, 砍, 扎, 咬, 磕破, 头上, 鼻血, 撞, 砸, 骨折, 腿断, " cut ", stabbed]
     except: [侧切, 一切, 计划, 挣扎, 咬牙, 咬着牙, cut the cord]
   pregnancy:
     words: [孕, 产妇, 临产, 早产, 流产, 小产, 难产, 产后, 预产期, 临盆, 分娩, 要生, 快生, 刚生, 在生, 家生了, 里生了, 经生了, 生完, 生下, 生孩子, 生娃, 月子, 羊水, 破水, 宫缩, 胎盘, 脐带,
       pregnan, in labo, into labo, birth, miscarr, contractions, waters broke, water broke, baby is coming]
-    except: [没怀孕, 避孕, 生气, 生病, 生火, 生下楼, 生下来就, 破水管, not pregnant, birthday]
+    except: [没怀孕, 避孕, 生气, 生病, 生火, 生鲜, 生活, 生炉, 生日, 生下楼, 生下来就, 破水管, not pregnant, birthday]
   smoke:
     words: [烟, 煙, 焦味, 糊味, 烧焦, smoke, smoky]
     except: [没烟, 没有烟, 没冒烟, 没有冒烟, 没看到烟, 没见烟, 没闻到烟, 没有焦味, 没有糊味, 抽烟, 吸烟, 根烟, 支烟, 香烟, 烟头, 买烟, no smoke, any smoke, i smoke, to smoke]

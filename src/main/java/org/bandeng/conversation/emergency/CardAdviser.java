@@ -147,7 +147,10 @@ final class CardAdviser {
                 && urgencyOf(topic) == Urgency.OTHER
                 && now.hazards().size() == 1
                 && byWords.isEmpty();
-        return vital ? limit.fitBeside(opening, further) : limit.fit(limit.cuts(opening), further);
+        boolean chokes = now.hazard() == Hazard.CHOKING
+                && scenes().findAny().isEmpty()
+                && urgencyOf(topic).compareTo(Urgency.of(Hazard.CHOKING)) >= 0;
+        return vital || chokes ? limit.fitBeside(opening, further) : limit.fit(limit.cuts(opening), further);
     }
 
     /** Words an opening and its further texts, and leaves out those that add nothing. */

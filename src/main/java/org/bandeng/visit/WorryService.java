@@ -2,6 +2,7 @@ package org.bandeng.visit;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongFunction;
@@ -13,6 +14,7 @@ import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Passes a colleague's worry about a recipient on, and makes the call due. */
@@ -20,7 +22,6 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 public class WorryService implements JobHandler {
 
-    private static final String UNNAMED = "visit-unnamed";
     private static final Duration TIME_TO_NAME = Duration.ofMinutes(10);
 
     /** A reply has room for about 600 characters. The page shows all remarks. */
@@ -31,6 +32,16 @@ public class WorryService implements JobHandler {
     private final NotificationService notifications;
     private final JobScheduler scheduler;
     private final Clock clock;
+
+    /** Bad news without a name. The two wait apart, because a routine finding about one person does not say whom a worry meant. */
+    public enum Unnamed {
+        FINDING,
+        WORRY;
+
+        private String job() {
+            return "visit-unnamed-" + name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     /** Keeps the words, alerts the other colleague, and returns the reply. */
     @Transactional
@@ -103,18 +114,21 @@ public class WorryService implements JobHandler {
     }
 
     /** Waits for a colleague to say whom their bad news is about. If they do not, everybody whom they may have meant is called. */
-    public Mono<Void> awaitName(StaffId colleague) {
-        return scheduler.schedule(UNNAMED, colleague.value(), clock.instant().plus(TIME_TO_NAME));
+    public Mono<Void> awaitName(StaffId colleague, Unnamed news) {
+        return scheduler.schedule(news.job(), colleague.value(), clock.instant().plus(TIME_TO_NAME));
     }
 
     /** Ends the wait for a name. */
-    public Mono<Void> named(StaffId colleague) {
-        return scheduler.cancel(UNNAMED, colleague.value());
+    public Mono<Void> named(StaffId colleague, Unnamed... news) {
+        return Flux.just(news)
+                .concatMap(each -> scheduler.cancel(each.job(), colleague.value()))
+                .then();
     }
 
     @Override
     public Map<String, LongFunction<Mono<Void>>> jobs() {
-        return Map.of(UNNAMED, id -> callAll(new StaffId(id)));
+        LongFunction<Mono<Void>> callAll = id -> callAll(new StaffId(id));
+        return Map.of(Unnamed.FINDING.job(), callAll, Unnamed.WORRY.job(), callAll);
     }
 
     private Mono<Void> callAll(StaffId colleague) {
@@ -125,6 +139,9 @@ public class WorryService implements JobHandler {
                         .next()
                         .filter(visit -> visit.status() != Visit.Status.PAUSED
                                 && visit.isCorrectable(clock.instant().minus(TIME_TO_NAME)))
+                        // Whoever has been seen since then was not meant.
+                        .filter(visit -> !visit.isOver()
+                                || visit.since().isBefore(clock.instant().minus(TIME_TO_NAME)))
                         .flatMap(visit -> service.requireCall(visit, null))
                         .flatMap(due -> service.tell(recipient, due, null)))
                 .then();

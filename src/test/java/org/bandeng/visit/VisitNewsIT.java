@@ -171,6 +171,20 @@ class VisitNewsIT extends TownStories {
         assertThat(stewardChen.says(words)).doesNotContain("孙奶奶");
     }
 
+    @ParameterizedTest
+    @CsvSource({"李奶奶没人应, 2", "李奶奶见到了, 1"})
+    void anUnnamedWorryOutlastsAnotherFinding(String finding, int calls) throws Exception {
+        theVisitIsDue("孙奶奶", "李奶奶");
+        stewardChen.says("邻居说两天没见她了");
+        clock.goOn(Duration.ofMinutes(5));
+        stewardChen.says(finding);
+
+        clock.goOn(Duration.ofMinutes(6));
+
+        hears(convenor, "还没有人见到孙奶奶");
+        assertThat(program.rows("select 1 from visit where status = 'call'")).hasSize(calls);
+    }
+
     @Test
     void anUnnamedWorryOutlastsSilence() throws Exception {
         theVisitIsDue("孙奶奶", "李奶奶");

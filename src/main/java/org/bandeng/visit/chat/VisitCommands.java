@@ -288,11 +288,12 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                         && (open.size() == 1 || !words.contains(open.get(0).name())));
         if (!worry || open.isEmpty()) {
             return choose(open, finding, context)
-                    .delayUntil(
-                            reply -> bad && open.size() > 1 ? worries.awaitName(open.get(0).colleague) : Mono.empty());
+                    .delayUntil(reply -> bad && open.size() > 1
+                            ? worries.awaitName(open.get(0).colleague, WorryService.Unnamed.FINDING)
+                            : Mono.empty());
         }
         if (open.size() > 1) {
-            return worries.awaitName(open.get(0).colleague)
+            return worries.awaitName(open.get(0).colleague, WorryService.Unnamed.WORRY)
                     .thenReturn(Notice.of("visit-remark-whose")
                             .with("list", open.stream().map(Latest::name).toList()));
         }
@@ -304,7 +305,7 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
         String rest = words.replace(own.name(), "");
         boolean danger = context.isEmergency(FindingParser.besides(rest));
         Mono<Notice> remark = Mono.defer(() -> worries.remark(own.recipient, own.visit, words, own.colleague));
-        return worries.named(own.colleague)
+        return worries.named(own.colleague, WorryService.Unnamed.values())
                 .then(Mono.justOrEmpty(bad))
                 .flatMap(finding -> service.report(own.recipient, own.visit.id(), finding, own.colleague))
                 // After a worry nobody waits for a second knock.
@@ -358,7 +359,9 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
         return latest(context)
                 .filter(each -> each.visit.id() == visit)
                 .next()
-                .delayUntil(own -> finding == null || finding.isGood() ? Mono.empty() : worries.named(own.colleague))
+                .delayUntil(own -> finding == null || finding.isGood()
+                        ? Mono.empty()
+                        : worries.named(own.colleague, WorryService.Unnamed.FINDING))
                 .flatMap(own -> finding == null
                         ? Mono.just(service.notice(own.recipient, own.visit))
                         : service.report(own.recipient, visit, finding, own.colleague))

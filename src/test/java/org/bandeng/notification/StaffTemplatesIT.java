@@ -25,14 +25,15 @@ class StaffTemplatesIT extends TownStories {
     @ParameterizedTest
     @CsvSource({"着火了,【着火】", "厨房一股煤气味,【燃气泄漏】", "救命啊,【救命啊】"})
     void anAlarmNamesHazardAndHome(String words, String hazard) {
-        assertThat(templateAfter(livingAt("4号楼1单元601"), words)).contains(hazard + "派给您", "4号楼1单元601");
+        assertThat(templateAfter(livingAt("4号楼1单元601"), words)).contains(hazard + "派给您", "登记住址", "4号楼1单元601");
     }
 
-    @Test
-    void theLatestTicketStandsInForAHome() {
+    @ParameterizedTest
+    @CsvSource({"3", "60"})
+    void theLatestTicketStandsInForAHome(int minutesLater) {
         TestResident writer = TestResident.of(program);
         hears(fitterZhao, "编号 " + writer.reports("4号楼1单元楼道灯坏了"));
-        clock.goOn(Duration.ofHours(1));
+        clock.goOn(Duration.ofMinutes(minutesLater));
 
         assertThat(templateAfter(writer, "有人晕倒了")).contains("急病", "上次报修：幸福里4号楼1单元");
     }

@@ -11,6 +11,7 @@ import org.bandeng.nlu.danger.Hazard;
 import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.TriageService;
@@ -72,7 +73,10 @@ class AlarmFacts {
     private Mono<String> where(Ticket ticket, Ticket seen, TicketVisibility reader, PlaceDirectory directory) {
         String said = seen.placeText();
         if (ticket.place() != null) {
-            return Mono.just(said.isEmpty() ? directory.nameOf(ticket.place()) : said);
+            String place = said.isEmpty() ? directory.nameOf(ticket.place()) : said;
+            return sourceOfGuess(ticket, reader, directory)
+                    .map(notice -> text(notice, place))
+                    .defaultIfEmpty(place);
         }
         if (!ticket.placeText().isEmpty()) {
             return Mono.just(said.isEmpty() ? text("alarm-ask-place", "") : said);
@@ -89,11 +93,30 @@ class AlarmFacts {
                 .defaultIfEmpty(text("alarm-no-place", ""));
     }
 
+    /** The chat gives an alarm without a place that of the writer's home or last report. Returns its mark; empty if somebody has named it. */
+    private Mono<String> sourceOfGuess(Ticket alarm, TicketVisibility reader, PlaceDirectory directory) {
+        if (!alarm.category().equals("emergency")
+                || dialogs.release().placeIn(alarm.summary(), directory).named()) {
+            return Mono.empty();
+        }
+        return tickets.history(alarm)
+                .filter(event -> event.action() == TicketAction.RELOCATE)
+                .count()
+                .filter(corrections -> corrections == 0)
+                .flatMap(none -> residents.find(alarm.resident()))
+                .flatMap(writer -> alarm.placeText().equals(directory.nameOf(writer.home()) + writer.homeRoom())
+                        ? Mono.just("alarm-at-home")
+                        : latestWithPlace(alarm, reader)
+                                .filter(latest -> latest.placeText().startsWith(alarm.placeText()))
+                                .map(latest -> "alarm-at-latest"));
+    }
+
     /** The place of a confidential complaint would tell whom the writer has complained of. */
     private Mono<Ticket> latestWithPlace(Ticket alarm, TicketVisibility reader) {
         return tickets.reportedBy(alarm.resident(), LATEST_TICKETS)
-                .filter(each ->
-                        each.place() != null && !reader.confidentiality().covers(each))
+                .filter(each -> each.place() != null
+                        && !each.id().equals(alarm.id())
+                        && !reader.confidentiality().covers(each))
                 .collectList()
                 .flatMap(all -> Mono.justOrEmpty(all.stream().findFirst()));
     }

@@ -257,6 +257,12 @@ public class Transcript {
                             and direction = 'in' and created_at >= $3)""", resident, messageId, since);
     }
 
+    /** Returns whether the resident has said anything but this message after the given time. */
+    public Mono<Boolean> saidMoreAfter(ResidentId resident, long messageId, Instant time) {
+        return sql.queryFirst(Boolean.class, """
+                select exists (select 1 from message where resident_id = $1 and id <> $2 and direction = 'in' and kind in ('text', 'voice') and created_at > $3)""", resident, messageId, time);
+    }
+
     /** Returns whether staff have written to the resident since the given time. */
     public Mono<Boolean> staffWroteSince(ResidentId resident, Instant since) {
         return UnitOfWork.withoutFlush(sql.queryFirst(Boolean.class, """

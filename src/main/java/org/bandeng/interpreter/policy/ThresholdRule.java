@@ -108,10 +108,8 @@ record ThresholdRule(Turn turn, Readings readings) {
             return ifProbableStep(step);
         }
         if (command instanceof GeneralCommand.Work work && work.action().equals(ScheduleBuilder.TELL_RESIDENT)) {
-            return readings.probabilityOf(GeneralCommand.Work.class, FollowUpCommand.Schedule.class)
-                            >= Thresholds.TO_ACT
-                    ? command
-                    : insteadOf(command);
+            // Such words become an internal note, which is also right if the guess is wrong.
+            return command;
         }
         if (command instanceof EmergencyCommand.NoDanger calm
                 && !isSure(EmergencyCommand.NoDanger.class, any -> true)) {
@@ -203,8 +201,10 @@ record ThresholdRule(Turn turn, Readings readings) {
     }
 
     private Command insteadOf(Command command) {
-        if (command instanceof GeneralCommand.Work) {
-            return new GeneralCommand.Inform("work-unclear");
+        if (command instanceof GeneralCommand.Work work) {
+            return work.ticket().isEmpty()
+                    ? new GeneralCommand.Inform("work-unclear")
+                    : new GeneralCommand.Work(ScheduleBuilder.TELL_RESIDENT, work.ticket(), work.words(), true);
         }
         return command instanceof FollowUpCommand about
                         && about.ticket().status() != KnownTicket.Status.WITHDRAWN

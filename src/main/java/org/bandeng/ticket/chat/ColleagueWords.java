@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BinaryOperator;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatFeature;
+import org.bandeng.conversation.history.Transcript;
 import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.QuestionForms;
@@ -46,16 +48,20 @@ class ColleagueWords implements ChatFeature {
     private final TicketRepository tickets;
     private final TicketService ticketService;
     private final TicketViewers viewers;
+    private final Transcript transcript;
     private final Clock clock;
 
     /** Returns the words as the resident gets them; empty if they are internal. */
     Mono<String> forResident(String words, Ticket ticket, Actor author, MessageContext context) {
         // The answer to 是谁家的狗 tells of a neighbour, so such words and confidential tickets always need the tap.
-        boolean mayAnswer = !QuestionForms.isQuestion(words)
+        boolean confidential = Confidentiality.of(context.release().scripts()).covers(ticket);
+        boolean mayAnswer = !confidential
+                && !QuestionForms.isQuestion(words)
                 && IdentifyingText.find(words).isEmpty()
-                && !NeighbourComplaint.pointsAtNeighbour(words)
-                && !Confidentiality.of(context.release().scripts()).covers(ticket);
+                && !NeighbourComplaint.pointsAtNeighbour(words);
         return Mono.justOrEmpty(ToResident.wordsOf(words))
+                // A second clause may be an aside: 告诉住户我明天去，别说是老王家的.
+                .filter(meant -> !confidential || Clauses.of(meant).size() == 1)
                 .switchIfEmpty(Mono.just(words).filter(any -> mayAnswer).filterWhen(any -> isAsked(ticket, author)));
     }
 
@@ -105,12 +111,18 @@ class ColleagueWords implements ChatFeature {
                 "pass-note-on",
                 ChatCommand.Reader.matching("转给(?:居民|住户) ?((?:[0-9]{2,15}(?:-[0-9]{1,6})?)?)"),
                 (said, context) ->
-                        staff.findByResident(context.sender()).flatMap(member -> passOn(said.words(), member)),
+                        staff.findByResident(context.sender()).flatMap(member -> passOn(said.words(), member, context)),
                 ChatCommand.Flag.STAFF));
     }
 
-    private Mono<Notice> passOn(String reference, StaffMember member) {
+    private Mono<Notice> passOn(String reference, StaffMember member, MessageContext context) {
         return findNote(reference, member)
+                // After further words, a bare command may mean those, and must not send an earlier secret.
+                .filterWhen(note -> reference.contains("-")
+                        ? Mono.just(true)
+                        : transcript
+                                .saidMoreAfter(context.sender(), context.messageId(), note.at())
+                                .map(more -> !more))
                 .flatMap(note -> tickets.find(note.ticket().id()).flatMap(ticket -> viewers.actorOf(member, ticket)
                         .flatMap(author -> wasSent(note)
                                 .flatMap(sent -> sent ? Mono.just(ticket) : send(note.note(), ticket, author)))

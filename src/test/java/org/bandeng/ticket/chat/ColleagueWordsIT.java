@@ -26,6 +26,8 @@ class ColleagueWordsIT extends TownStories {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             5号楼1单元楼上的狗天天半夜叫 | 是502老王家的狗，别跟人说是我说的 | 老王
+            5号楼1单元楼上的狗天天半夜叫 | 别告诉住户 狗主人有精神病 | 精神病
+            5号楼1单元楼上的狗天天半夜叫 | 告诉住户我去说过了，别说是老王家的 | 老王
             5号楼1单元301我家厨房水龙头坏了 | 去看了，是他自己拧坏的 | 拧坏
             5号楼1单元301我家厨房水龙头坏了 | 明天下午三点上门，这家人不好说话 | 不好说话
             """)
@@ -86,6 +88,18 @@ class ColleagueWordsIT extends TownStories {
         assignee.says("是502老王家弄的，别跟人说是我说的");
 
         assertThat(toResident()).doesNotContain("老王");
+    }
+
+    @Test
+    void aBareCommandSendsNoEarlierNote() {
+        accepted(TAP);
+        assignee.says("去看了，是他自己拧坏的");
+        aMomentPasses();
+        assignee.says("我的任务");
+
+        assertThat(assignee.says("转给居民")).contains("没有转成");
+
+        assertThat(toResident()).doesNotContain("拧坏");
     }
 
     @Test

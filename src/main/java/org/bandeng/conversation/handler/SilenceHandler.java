@@ -71,7 +71,11 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
                 || OpenReport.unregistered(
                                 context.release().scripts(), result.after().dialogState())
                         .isEmpty()) {
-            return Mono.just(result.withState(result.after().withAsked(List.of())));
+            // A confirmation that still waits keeps its count.
+            return Mono.just(
+                    result.after().confirmation() == null
+                            ? result.withState(result.after().withAsked(List.of()))
+                            : result);
         }
         return dialogs.runTurn(context.with(result.after()), QuestionLimit.safeAnswer(""))
                 .flatMap(next -> register(result.then(next), context, questionsLeft - 1));

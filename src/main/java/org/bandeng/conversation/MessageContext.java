@@ -1,5 +1,6 @@
 package org.bandeng.conversation;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -181,6 +182,11 @@ public record MessageContext(
     /** Returns whether a question is about a word that a text lacks. */
     public boolean asksForMoreThan(String question, String text) {
         return QuestionSubject.of(reader.mask(question)).countMissingIn(text) > 1;
+    }
+
+    /** Returns whether the sender has lately reported an emergency, and has not called it off. */
+    public boolean isInEmergency(Instant now) {
+        return before.isInEmergency(now);
     }
 
     /** Returns whether a text sounds like an emergency. */

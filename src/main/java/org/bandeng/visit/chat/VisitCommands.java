@@ -152,7 +152,7 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                 .any(each -> !each.visit.isOver())
                 .filter(open -> open
                         && !context.isInDialog()
-                        && !context.before().isInEmergency(clock.instant())
+                        && !context.isInEmergency(clock.instant())
                         && !FindingParser.pointsElsewhere(words)
                         && !HomeFaults.isAboutWork(words, context)
                         && context.placeIn(words).isEmpty())

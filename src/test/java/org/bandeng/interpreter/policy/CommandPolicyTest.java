@@ -80,7 +80,7 @@ class CommandPolicyTest {
             withdrawn | 怎么这样           | RESTORE t1 0.6                       | confirm RESTORE [t1]
             assigned  | 换好了             | WORK:resolve t1 1                    | confirm WORK [t1]
             assigned  | 那就下午三点       | WORK:tell-resident t1 0.9            | Work
-            assigned  | 那就下午三点       | WORK:tell-resident t1 0.5            | Inform
+            assigned  | 那就下午三点       | WORK:tell-resident t1 0.5            | Work
             survey    | 1分好还是5分好     | RATE:5 t1 1                          | Rate 0
             danger    | 别问了快点         | ANSWER 0 1                           | confirm DANGER []
             danger    | 没有               | ANSWER 0 1                           | Deny

@@ -14,7 +14,7 @@ public final class EnglishAdvice {
 
     private EnglishAdvice() {}
 
-    /** @param hazards the leading one first; empty if the danger is unclear */
+    /** Returns the advice for hazards, of which the leading one comes first. Without any, the danger is unclear. */
     public static String of(NotificationTexts notices, List<Hazard> hazards) {
         Optional<Hazard> injury = hazards.stream()
                 .filter(Hazard::isMedical)

@@ -68,7 +68,7 @@ final class FindingParser {
     /** Whether bad news comes with more than the visitor's own efforts. Whatever that is counts as a worry: 没人应，报纸堆了三天. */
     static boolean saysMore(String words) {
         String rest = besides(words).replaceAll(HARMLESS, "");
-        return !rest.matches("(?:[敲按铃门家里应答开去看过上打还是]|一直|半天)*") && !isAcknowledgement(rest);
+        return !rest.matches("(?:[敲按铃门家里应答开去看过上打还是]|一直|半天)*+") && !isAcknowledgement(rest);
     }
 
     /** Returns the good news in words that are all about the person's being well. 去看过了 alone may be about a repair. */

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.bandeng.TownStories;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,7 @@ class SilentResidentsIT extends TownStories {
         queueAfterAWeek();
 
         program.pauseJobs();
+        wangFang.does(TicketAction.ACCEPT, lamp, "");
         assertThat(wangFang.resolves(lamp, "换了灯泡")).isTrue();
 
         assertThat(page("/inbox").select("#rows").text()).contains("等待人工", "我想反映个问题");

@@ -12,6 +12,7 @@ import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.wechat.rights.AccountKind;
 import org.junit.jupiter.api.Tag;
@@ -103,6 +104,7 @@ class DeliveredKnowledgeIT extends LampStories {
         chats.says(phone, "绑定 " + program.bean(LinkCodes.class).issue(zhao).block());
         fallsSilent(phone);
         dispatchTo(zhao);
+        TicketNumber first = number;
         reports(AccountKind.VERIFIED_SERVICE);
         program.rows("update ticket set priority = 'today' where number = " + number);
 
@@ -113,6 +115,8 @@ class DeliveredKnowledgeIT extends LampStories {
                 .reassignAllOf(zhao, ticket -> true, ChangeReason.AWAY)
                 .blockLast();
         assertThat(hears(phone, "转走了")).containsPattern("转走了[0-9]+单：");
+        // Only the latest ticket is tidied up, and the next test's repairer could be offered this one.
+        wangFang.does(TicketAction.WITHDRAW, first, "不用办了");
     }
 
     @Test

@@ -149,12 +149,16 @@ class StoresAwayIT {
         // Simulates a full disk: the database responds, but storing a message fails.
         program.rows("alter table message rename to message_away");
 
-        for (int i = 0; i < 3; i++) {
-            assertThat(auntLi.says("我的车位被占了")).contains("已经存下");
+        try {
+            for (int i = 0; i < 3; i++) {
+                assertThat(auntLi.says("我的车位被占了")).contains("已经存下");
+            }
+            // The later messages wait behind the first, whose further attempts count.
+            await().until(() -> readiness() == 503);
+        } finally {
+            program.rows("alter table message_away rename to message");
         }
 
-        assertThat(readiness()).isEqualTo(503);
-        program.rows("alter table message_away rename to message");
         weChat.awaitPush(auntLi.openId(), "？");
         await().until(() -> readiness() == 200);
     }

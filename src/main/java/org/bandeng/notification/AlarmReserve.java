@@ -18,6 +18,9 @@ class AlarmReserve {
     /** Its reader has just accepted the alarm. */
     private static final String DETAILS = "work-details";
 
+    /** The words behind an unanswered question about danger. Most of them turn out to be no emergency. */
+    private static final String DOUBT = "work-danger-unanswered";
+
     private final StaffRepository staff;
     private final MessageQuota quota;
     private final NoticeTemplates templates;
@@ -29,8 +32,14 @@ class AlarmReserve {
         return staff.findByResident(message.resident())
                 .flatMap(colleague -> quota.statusOf(message.resident()))
                 .filter(status -> !CALLS.stream().allMatch(call -> hasTemplate(status, call)))
-                .flatMap(status ->
-                        message.urgent() && !message.notice().equals(DETAILS) ? isFollowUp(message) : Mono.just(true));
+                .flatMap(status -> message.urgent() && !message.notice().equals(DETAILS) && !isDoubt(message.notice())
+                        ? isFollowUp(message)
+                        : Mono.just(true));
+    }
+
+    /** Returns whether a notice is urgent and new, but no alarm yet. */
+    static boolean isDoubt(String notice) {
+        return notice.equals(DOUBT);
     }
 
     private boolean hasTemplate(QuotaStatus status, String notice) {

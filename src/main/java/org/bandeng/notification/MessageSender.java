@@ -70,7 +70,10 @@ class MessageSender {
 
     /** The held follow-ups of one alarm must not take the messages that another needs, so they go into the summary. */
     private Mono<Boolean> keepsItsTurn(PendingMessage message) {
-        boolean released = message.urgent() && message.waited() && message.attempt() == 1;
+        boolean released = message.urgent()
+                && message.waited()
+                && message.attempt() == 1
+                && !AlarmReserve.isDoubt(message.notice());
         return (released ? alarmReserve.appliesTo(message).defaultIfEmpty(false) : Mono.just(false))
                 .flatMap(followUp -> followUp ? queue.makeOrdinary(message).thenReturn(false) : Mono.just(true));
     }

@@ -80,11 +80,19 @@ public class NotificationService {
     public Mono<Boolean> canSendNow(ResidentId recipient, String notice) {
         return orElse(
                 quota.statusOf(recipient)
-                        .flatMapIterable(status -> status.open(templates.routesFor(notice)))
+                        .flatMapIterable(status -> usableRoutes(status, notice))
                         .concatMap(delivery::isBlocked)
                         .hasElement(false),
                 staffMessages.reachesNow(recipient));
     }
+
+    private List<DeliveryRoute> usableRoutes(QuotaStatus status, String notice) {
+        boolean onlyReserveLeft = AlarmReserve.isDoubt(notice) && status.serviceLeft() == 1;
+        return status.open(templates.routesFor(notice)).stream()
+                .filter(route -> !(onlyReserveLeft && route.equals(DeliveryRoute.SERVICE)))
+                .toList();
+    }
+
     /** Returns whether 企业微信 or a template can deliver the notice to a colleague who has not written for 48 hours. */
     public Mono<Boolean> alwaysReaches(StaffId colleague, String notice) {
         return recipientOf(colleague)

@@ -58,6 +58,36 @@ class AlarmReserveIT extends TownStories {
     }
 
     @Test
+    void aDoubtfulDangerLeavesTheLastMessage() {
+        repairs(4);
+        assertThat(pushes()).hasSize(4);
+        livingAt("5号楼3单元201").says("楼下烧烤摊天天冒烟没人管");
+        clock.goOn(Duration.ofMinutes(3));
+        hears(convenor, "可能有危险");
+        assertThat(pushes()).hasSize(4);
+
+        TestResident.of(program).says(FIRE);
+
+        assertThat(pushes()).hasSize(5).last().asString().contains("着火了");
+        fitterZhao.says("在");
+        assertThat(pushes().get(5)).startsWith("有居民可能有危险");
+    }
+
+    @Test
+    void aHeldAlertNamesThePresentAssignee() throws Exception {
+        program.rows("delete from service_window where resident_id = " + idOf(convenor));
+        TicketNumber fire = TestResident.numberIn(TestResident.of(program).says("5号楼1单元着火了"));
+        await().until(() -> !program.rows(
+                        "select 1 from delivery where status = 'held' and resident_id = " + idOf(convenor))
+                .isEmpty());
+        sends("/inbox/tickets/" + fire, "/dispatch", "assignee=" + staffId("陈秀英"));
+
+        convenor.says("在");
+
+        assertThat(hears(convenor, "有急事")).contains("已经派给陈秀英").doesNotContain("赵师傅");
+    }
+
+    @Test
     void aHeldAlarmComesBeforeOneSummary() {
         program.rows("delete from service_window where resident_id = " + idOf(fitterZhao));
         List<TicketNumber> repairs = repairs(6);

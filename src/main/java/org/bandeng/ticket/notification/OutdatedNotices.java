@@ -79,8 +79,17 @@ class OutdatedNotices implements TicketNoticeReview {
                     .switchIfEmpty(Mono.fromSupplier(() -> wordsIn(notice)))
                     .flatMap(valid -> asSeenBy(notice, validity.now())
                             .map(seen -> valid.updated(presentFacts(valid, validity.then(), seen)))
-                            .defaultIfEmpty(valid));
+                            .defaultIfEmpty(valid))
+                    .flatMap(valid -> withPresentAssignee(valid, validity.now()));
         });
+    }
+
+    /** An alert outlives a change of hands, and its reader must not count on somebody who no longer has the emergency. */
+    private Mono<WaitingNotice> withPresentAssignee(WaitingNotice notice, Ticket now) {
+        return notice.name().equals(AssigneePushes.ALERTED)
+                ? assigneeOf(now)
+                        .map(name -> notice.updated(Map.of("staff.name", name.isEmpty() ? now.office() : name)))
+                : Mono.just(notice);
     }
 
     /** A notice about a visit has lines for the agreed time that it would replace, and for the deadline of an accepted ticket. */

@@ -155,6 +155,9 @@ public sealed interface DialogAction {
     record Work(String command, String ticket, String note, String to, int days, String pictures, boolean freeWords)
             implements DialogAction {
 
+        /** Keeps words for colleagues only. Scripts do not have this command. */
+        public static final String INTERNAL_NOTE = "internal-note";
+
         public Work(String command, String ticket, String note, String to, int days, String pictures) {
             this(command, ticket, note, to, days, pictures, false);
         }

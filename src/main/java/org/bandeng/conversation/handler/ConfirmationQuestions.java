@@ -9,11 +9,13 @@ import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Script;
+import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
@@ -38,9 +40,9 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
         boolean reportAsks = ends
                 && !confirm.commands().isEmpty()
                 && before.after().dialogState().top() != null;
-        Mono<Input.Outcome> noted = isNoted(confirm) && !confirm.again()
-                ? actions.execute(new DialogAction.AddToTicket(asked.tickets().get(0), asked.words()), context)
-                : Mono.empty();
+        String words = confirm.again() ? insteadOfAnswer(confirm, context) : asked.words();
+        Mono<Input.Outcome> noted =
+                isNoted(confirm) && !words.isEmpty() ? actions.execute(note(asked, words), context) : Mono.empty();
         return noted.thenReturn(
                 reportAsks
                         ? before
@@ -49,10 +51,27 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                                 before.after().withConfirmation(asked))));
     }
 
+    /** Returns the words that came instead of an answer; empty if they say nothing, or a command has taken them. */
+    private static String insteadOfAnswer(Decision.Confirm confirm, MessageContext context) {
+        String text = context.understood().text();
+        boolean tells = AnswerPatterns.isSentence(text)
+                && !YesNo.of(text).isAnswer()
+                && confirm.commands().stream().noneMatch(FollowUpCommand.class::isInstance);
+        return tells ? text : "";
+    }
+
+    /** Keeps words on the likeliest ticket of a question. An assignee's words are internal until they confirm the command. */
+    static DialogAction note(Confirmation asked, String words) {
+        String ticket = asked.tickets().get(0);
+        return asked.kind() == Confirmation.Kind.WORK
+                ? new DialogAction.Work(DialogAction.Work.INTERNAL_NOTE, ticket, words, "", 0, "")
+                : new DialogAction.AddToTicket(ticket, words);
+    }
+
     /**
      * Ends a question that was not answered. A report is registered, and everything else stays as it is.
      *
-     * @param words what the resident has said instead, if no ticket has it yet; may be empty
+     * @param words what the resident has said instead, for the report; may be empty
      */
     Mono<TurnResult> takeSafeAnswer(Confirmation asked, String words, MessageContext context) {
         NotificationTexts texts = context.release().notices();
@@ -67,15 +86,9 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                                 phone(asked, texts)));
             case MOVE_AWAY -> dialogs.say(context, texts.render("move-away-unanswered", Map.of()));
             case WORK -> dialogs.say(context, texts.render("unanswered-work", Map.of()));
-            case WITHDRAW, SOLVED, RESTORE, STILL_DANGER, TODAY, REPAIR, RELOCATE -> {
-                String notice =
-                        asked.kind() == Confirmation.Kind.STILL_DANGER ? "still-danger-unanswered" : "unanswered";
-                Mono<Input.Outcome> noted = words.isEmpty()
-                        ? Mono.empty()
-                        : actions.execute(
-                                new DialogAction.AddToTicket(asked.tickets().get(0), words), context);
-                yield noted.then(Mono.defer(() -> dialogs.say(context, texts.render(notice, Map.of()))));
-            }
+            case STILL_DANGER -> dialogs.say(context, texts.render("still-danger-unanswered", Map.of()));
+            case WITHDRAW, SOLVED, RESTORE, TODAY, REPAIR, RELOCATE ->
+                dialogs.say(context, texts.render("unanswered", Map.of()));
         };
     }
 
@@ -85,9 +98,10 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
 
     private static boolean isNoted(Decision.Confirm confirm) {
         return switch (confirm.question().kind()) {
-            case WITHDRAW, SOLVED, STILL_DANGER, RELOCATE -> true;
+            case WITHDRAW, SOLVED, STILL_DANGER, RELOCATE, WORK -> true;
             case TODAY -> confirm.commands().stream().allMatch(ConfirmationQuestions::notesNothing);
-            case RESTORE, ABANDON, DANGER, WORK, REPAIR, MOVE_AWAY -> false;
+            case REPAIR -> confirm.again();
+            case RESTORE, ABANDON, DANGER, MOVE_AWAY -> false;
         };
     }
 

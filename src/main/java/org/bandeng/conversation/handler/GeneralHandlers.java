@@ -15,6 +15,8 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.OpenReport;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Step;
+import org.bandeng.dialog.YesNo;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -136,6 +138,12 @@ public class GeneralHandlers implements CommandHandlers {
     }
 
     private Mono<TurnResult> deny(GeneralCommand.Deny command, MessageContext context) {
+        String text = context.understood().text();
+        if (command.asked().kind() == Confirmation.Kind.WORK && !YesNo.isNo(text)) {
+            // The reason belongs on the job: 不是，下面的管子也锈了.
+            return actions.execute(ConfirmationQuestions.note(command.asked(), text), context)
+                    .then(Mono.defer(() -> say("work-denied", Map.of(), context)));
+        }
         return command.asked().isAboutCrisis(context.release().notices())
                 ? say("danger-denied-crisis", Map.of("phone", command.asked().detail()), context)
                 : say(command.asked().kind().code() + "-denied", Map.of(), context);

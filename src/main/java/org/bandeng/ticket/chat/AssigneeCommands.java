@@ -169,7 +169,7 @@ class AssigneeCommands {
             case "wait-parts" -> change(ticket, holdCommand(work, who, OnHold.Reason.PARTS, context));
             case "wait-office" -> change(ticket, holdCommand(work, who, OnHold.Reason.OFFICE, context));
             case "note" -> change(ticket, TicketCommand.of(TicketAction.NOTE, who, work.note()));
-
+            case DialogAction.Work.INTERNAL_NOTE -> colleagueWords.note(work.note(), ticket, who);
             case "tell-resident" -> colleagueWords.send(work.note(), ticket, who);
             case "resolve" -> change(ticket, TicketCommand.fixed(who, work.note()));
             case "explain" -> change(ticket, TicketCommand.explained(who, noteText(work, context)));

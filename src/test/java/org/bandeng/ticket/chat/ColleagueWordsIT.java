@@ -42,6 +42,20 @@ class ColleagueWordsIT extends TownStories {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"这家人说话挺冲的", "不是，下面的管子也锈了", "不是还得观察两天", "是的，不过下面的软管也老化了"})
+    void wordsBesideAConfirmationAreNoted(String words) {
+        accepted(TAP);
+        assertThat(assignee.says("换了个阀芯，好了")).contains("要办结吗");
+
+        assignee.says(words);
+
+        assertThat(program.rows("select note from ticket_event where type = 'note' and private order by id"))
+                .extracting(row -> row.get("note"))
+                .containsExactly("换了个阀芯，好了", words);
+        assertThat(toResident()).doesNotContain("阀芯", words);
+    }
+
     @Test
     void aTapSendsItsOwnNoteOnce() {
         accepted(TAP);

@@ -62,6 +62,14 @@ class SilentResidentsIT extends TownStories {
                 .contains("5号楼1单元301");
     }
 
+    @ParameterizedTest
+    @CsvSource({"那个东西又响了, true", "东西又坏了, true", "怎么报修, false", "居住证办理, false"})
+    void aStandardAnswerHidesNoFault(String words, boolean row) throws Exception {
+        assertThat(auntLi.says(words)).contains("依据");
+
+        assertThat(page("/inbox").text().contains(words)).isEqualTo(row);
+    }
+
     @Test
     void whoeverGaveUpGetsNoTicket() throws Exception {
         auntLi.says("楼道灯坏了");

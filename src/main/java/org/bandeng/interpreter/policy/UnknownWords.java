@@ -4,6 +4,7 @@ import java.util.stream.Stream;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.QuestionReader;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
@@ -56,11 +57,23 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
             return with(passOn(), decision.commands().stream());
         }
         Command only = decision.only();
+        if (only instanceof GeneralCommand.Ask && mayBeNoQuestion()) {
+            return with(only, Stream.of(GeneralCommand.PassOn.BESIDE_NOTE));
+        }
         if (only == null || turn.isAsked() || !fitsNothing(only) || isOpening()) {
             return decision;
         }
         // What may be a report still gets the question what has happened.
         return with(passOn(), Stream.of(only).filter(any -> isLikely(Thresholds.MAYBE_REPORT)));
+    }
+
+    /** A standard answer would end the matter, although the words may only resemble its question: 东西又坏了. */
+    private boolean mayBeNoQuestion() {
+        return !turn.isAsked()
+                && !turn.isChosen()
+                && !said.isQuestion()
+                && QuestionReader.isKnown(said)
+                && (said.statesFault() || readings.shareOf(label -> label.verb() == Verb.ASK) < Thresholds.TO_ACT);
     }
 
     /** The question about danger gives the numbers to call itself. */

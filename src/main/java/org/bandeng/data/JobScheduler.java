@@ -38,6 +38,15 @@ public class JobScheduler {
         return sql.write(SCHEDULE, new Job(name, subjectId, dueAt));
     }
 
+    /** Makes a job due by the given time at the latest, in the caller's transaction. */
+    public Mono<Void> bringForward(String name, long subjectId, Instant latest) {
+        return sql.execute(
+                "update job set due_at = least(due_at, $3) where name = $1 and subject_id = $2",
+                name,
+                subjectId,
+                latest);
+    }
+
     /** Drops a job in the caller's transaction, if there is one. */
     public Mono<Void> cancel(String name, long subjectId) {
         return sql.execute("delete from job where name = $1 and subject_id = $2", name, subjectId);

@@ -3,6 +3,7 @@ package org.bandeng.visit;
 import static org.bandeng.data.ValidationException.require;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZonedDateTime;
@@ -214,6 +215,11 @@ public class VisitService implements JobHandler {
                 .filter(before -> !before.isUrgent())
                 .flatMap(before -> move(before, Visit.Status.CALL, by))
                 .delayUntil(moved -> addToHistory(moved, null, by));
+    }
+
+    /** Shortens the wait for news of a visit. */
+    Mono<Void> followUpWithin(Duration time, Visit visit) {
+        return scheduler.bringForward(SILENCE, visit.id(), clock.instant().plus(time));
     }
 
     /** The notice that says what is to be done now. */

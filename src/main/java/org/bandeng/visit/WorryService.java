@@ -2,6 +2,8 @@ package org.bandeng.visit;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -10,6 +12,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.JobHandler;
 import org.bandeng.data.JobScheduler;
+import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.springframework.stereotype.Service;
@@ -22,7 +25,12 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 public class WorryService implements JobHandler {
 
+    /** The chat command for the answer to the question whom a steward misses. */
+    public static final String MISSED = "visit-missed";
+
     private static final Duration TIME_TO_NAME = Duration.ofMinutes(10);
+
+    private static final Duration TIME_FOR_RESULT = Duration.ofMinutes(10);
 
     /** A reply has room for about 600 characters. The page shows all remarks. */
     private static final int REMARKS_IN_REPLY = 2;
@@ -33,19 +41,25 @@ public class WorryService implements JobHandler {
     private final JobScheduler scheduler;
     private final Clock clock;
 
-    /** Bad news without a name. The two wait apart, because a routine finding about one person does not say whom a worry meant. */
+    /** Bad news without a name. The kinds wait apart, because a routine finding about one person does not say whom a worry meant. */
     public enum Unnamed {
         FINDING,
-        WORRY;
+        WORRY,
+        /** A steward's worry while none of their visits is open. */
+        BETWEEN;
 
         private String job() {
             return "visit-unnamed-" + name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** Keeps the words, alerts the other colleague, and returns the reply. */
+    /**
+     * Keeps the words, alerts the other colleague, and returns the reply.
+     *
+     * @param ofCall whether the words mention a telephone call
+     */
     @Transactional
-    public Mono<Notice> remark(Recipient recipient, Visit visit, String words, StaffId by) {
+    public Mono<Notice> remark(Recipient recipient, Visit visit, String words, boolean ofCall, StaffId by) {
         Notice remark = remarkNotice(recipient, visit, words).urgent();
         Notice noted = VisitService.notice("visit-remark-noted", recipient, visit);
         boolean calls = by.equals(recipient.coordinatorId());
@@ -55,18 +69,36 @@ public class WorryService implements JobHandler {
                                 unreached.isEmpty() || calls ? Mono.empty() : service.tellDispatchers(recipient, due))
                         .map(unreached ->
                                 (calls ? askingForCall(noted, recipient, due) : noted).with("staff.name", unreached)))
-                .switchIfEmpty(Mono.defer(() -> tellOther(recipient, visit, remark, by))
-                        .map(unreached -> (visit.status() == Visit.Status.CALL && !calls
-                                        ? noted
-                                        : service.notice(recipient, visit))
-                                .with("staff.name", unreached)))
+                .switchIfEmpty(Mono.defer(() -> visits.lock(visit.id()))
+                        .flatMap(urgent -> tellOther(recipient, urgent, asking(remark, recipient, urgent), by)
+                                .flatMap(unreached -> replyDuringSearch(
+                                                recipient, urgent, visit.isUrgent() && (calls || ofCall), calls)
+                                        .map(reply -> reply.with("staff.name", unreached)))))
                 .delayUntil(reply -> visits.add(new Remark(visit.id(), by, words, clock.instant(), true)));
+    }
+
+    /** No pattern knows every word for a failed call. So unclear words about the call count as one, unless the colleague says otherwise. */
+    private Mono<Notice> replyDuringSearch(Recipient recipient, Visit visit, boolean mayHaveCalled, boolean calls) {
+        if (visit.status() == Visit.Status.CALL && mayHaveCalled) {
+            Notice question = VisitService.notice("visit-call-unclear", recipient, visit)
+                    .with("count", TIME_FOR_RESULT.toMinutes());
+            return service.followUpWithin(TIME_FOR_RESULT, visit).thenReturn(asking(question, recipient, visit));
+        }
+        return Mono.just(
+                visit.status() == Visit.Status.CALL && !calls
+                        ? VisitService.notice("visit-remark-noted", recipient, visit)
+                        : service.notice(recipient, visit));
+    }
+
+    /** The visit's question keeps the reader's next words with the visit. */
+    private Notice asking(Notice notice, Recipient recipient, Visit visit) {
+        return notice.asking(
+                Objects.requireNonNull(service.notice(recipient, visit).question()));
     }
 
     /** The usual request for a call says that nobody has seen the person, which need not be true after a worry. */
     private Notice askingForCall(Notice notice, Recipient recipient, Visit due) {
-        return notice.with("next", notifications.text(Notice.of("visit-remark-call")))
-                .asking(Objects.requireNonNull(service.notice(recipient, due).question()));
+        return asking(notice.with("next", notifications.text(Notice.of("visit-remark-call"))), recipient, due);
     }
 
     /** Returns the colleague's name if WeChat cannot reach them. */
@@ -113,6 +145,51 @@ public class WorryService implements JobHandler {
         return VisitService.notice("visit-remark", recipient, visit).with("summary", words);
     }
 
+    /**
+     * Takes a steward's worry that names nobody while no visit is open. Opens the visit of the only person whom they can mean, and
+     * returns empty. If there are several, returns the question which is meant.
+     */
+    public Mono<Notice> beginBetweenVisits(StaffId steward) {
+        return visitedBy(steward)
+                .collectList()
+                .flatMap(meant -> meant.size() > 1
+                        ? awaitName(steward, Unnamed.BETWEEN).thenReturn(whoIsMissed(meant))
+                        : Flux.fromIterable(meant)
+                                .concatMap(service::openUnplanned)
+                                .then(Mono.empty()));
+    }
+
+    private static Notice whoIsMissed(List<Recipient> meant) {
+        return Notice.of(MISSED)
+                .with("count", TIME_TO_NAME.toMinutes())
+                .asking(ChatQuestion.choice(MISSED, 0)
+                        .withOptions(meant.stream()
+                                .map(each -> ChatQuestion.Option.of(
+                                        each.id(), each.details().name()))
+                                .toList())
+                        .asFollowUp());
+    }
+
+    /** Makes the call due for the recipient whom a steward has chosen; empty if the steward does not visit them. */
+    @Transactional
+    public Mono<Notice> missed(long recipientId, StaffId steward) {
+        return visitedBy(steward)
+                .filter(each -> each.id() == recipientId)
+                .next()
+                .delayUntil(recipient -> named(steward, Unnamed.BETWEEN).then(service.openUnplanned(recipient)))
+                .flatMap(recipient -> visits.visitsOf(recipient)
+                        .next()
+                        .flatMap(visit -> service.report(recipient, visit.id(), Visit.Finding.NO_ANSWER, steward)));
+    }
+
+    /** Nobody misses a person who is known to be away. */
+    private Flux<Recipient> visitedBy(StaffId steward) {
+        return visits.knownTo(steward)
+                .filter(each -> each.stewardId().equals(steward) && !each.isPausedOn(LocalDate.now(clock)))
+                .collectList()
+                .flatMapIterable(all -> all);
+    }
+
     /** Waits for a colleague to say whom their bad news is about. If they do not, everybody whom they may have meant is called. */
     public Mono<Void> awaitName(StaffId colleague, Unnamed news) {
         return scheduler.schedule(news.job(), colleague.value(), clock.instant().plus(TIME_TO_NAME));
@@ -128,7 +205,11 @@ public class WorryService implements JobHandler {
     @Override
     public Map<String, LongFunction<Mono<Void>>> jobs() {
         LongFunction<Mono<Void>> callAll = id -> callAll(new StaffId(id));
-        return Map.of(Unnamed.FINDING.job(), callAll, Unnamed.WORRY.job(), callAll);
+        return Map.of(
+                Unnamed.FINDING.job(), callAll, Unnamed.WORRY.job(), callAll, Unnamed.BETWEEN.job(), id -> visitedBy(
+                                new StaffId(id))
+                        .concatMap(service::openUnplanned)
+                        .then(callAll.apply(id)));
     }
 
     private Mono<Void> callAll(StaffId colleague) {
@@ -139,7 +220,7 @@ public class WorryService implements JobHandler {
                         .next()
                         .filter(visit -> visit.status() != Visit.Status.PAUSED
                                 && visit.isCorrectable(clock.instant().minus(TIME_TO_NAME)))
-                        // Whoever has been seen since then was not meant.
+                        // A person who has been seen since then was not meant.
                         .filter(visit -> !visit.isOver()
                                 || visit.since().isBefore(clock.instant().minus(TIME_TO_NAME)))
                         .flatMap(visit -> service.requireCall(visit, null))

@@ -20,6 +20,12 @@ class VisitNewsIT extends TownStories {
     private static final String VISITS = "/inbox/visits";
 
     private void theVisitIsDue(String... names) throws Exception {
+        areVisited(names);
+        clock.becomes(today() + "T09:31");
+        List.of(names).forEach(name -> hears(stewardChen, "今天请去看看" + name));
+    }
+
+    private void areVisited(String... names) throws Exception {
         for (String name : names) {
             sends(
                     VISITS,
@@ -31,8 +37,6 @@ class VisitNewsIT extends TownStories {
                     "day=1",
                     "time=09:30");
         }
-        clock.becomes(today() + "T09:31");
-        List.of(names).forEach(name -> hears(stewardChen, "今天请去看看" + name));
     }
 
     private static List<String> reports() {
@@ -153,6 +157,78 @@ class VisitNewsIT extends TownStories {
 
         assertThat(stewardChen.says(failedCall)).contains("请马上上门");
         assertThat(status()).isEqualTo("alarm");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 响了很久自己挂断了", "true, 提示说对方已欠费", "true, 一直是语音信箱", "false, 给他去了个电话，光响"})
+    void anUnclearCallCountsAsFailed(boolean byCoordinator, String words) throws Exception {
+        theVisitIsDue("老周");
+        stewardChen.says("邻居说两天没见他了");
+        stewardChen.says("门口的报纸也没拿");
+        hears(convenor, "报纸也没拿");
+        aMomentPasses();
+
+        assertThat((byCoordinator ? convenor : stewardChen).says(words)).contains("打通了吗", "10 分钟");
+        clock.goOn(Duration.ofMinutes(11));
+
+        await().until(() -> program.rows("select 1 from ticket where urgent").size() == 1);
+        assertThat(program.rows("select 1 from ticket where not urgent")).isEmpty();
+    }
+
+    @Test
+    void aFurtherWorryLeavesTheHourForTheCall() throws Exception {
+        theVisitIsDue("孙奶奶");
+        stewardChen.says("她有点咳嗽");
+
+        assertThat(stewardChen.says("她的药也快没了")).contains("转给一起负责的同事");
+
+        assertThat(program.value("select due_at > now() + interval '50 minutes' from job where name = 'visit-silence'"))
+                .isEqualTo(true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"邻居说两天没见他了", "老人好几天没下楼了", "他家窗帘三天没拉开", "好久没看到他了"})
+    void aWorryBetweenVisitsLeadsToTheCall(String worry) throws Exception {
+        areVisited("老周");
+
+        stewardChen.says(worry);
+
+        hears(convenor, worry);
+        assertThat(stewardChen.says("电话打不通")).contains("请马上上门");
+        assertThat(reports()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"垃圾三天没人清了", "他不同意拆", "老人活动室没开门", "师傅说他两天没空", "我妈说她三天没睡好"})
+    void otherWordsOpenNoVisit(String words) throws Exception {
+        areVisited("老周");
+
+        stewardChen.says(words);
+
+        assertThat(program.rows("select 1 from visit")).isEmpty();
+    }
+
+    @Test
+    void betweenVisitsTheStewardSaysWhoIsMissed() throws Exception {
+        areVisited("老周", "李奶奶");
+        assertThat(stewardChen.says("邻居说两天没见他了")).contains("哪一位", "老周", "李奶奶");
+
+        stewardChen.says("老周");
+
+        hears(convenor, "还没有人见到老周");
+        assertThat(program.rows("select 1 from job where name like 'visit-unnamed%'"))
+                .isEmpty();
+    }
+
+    @Test
+    void betweenVisitsSilenceCallsEverybody() throws Exception {
+        areVisited("老周", "李奶奶");
+        stewardChen.says("邻居说两天没见他了");
+
+        clock.goOn(Duration.ofMinutes(11));
+
+        hears(convenor, "还没有人见到老周");
+        hears(convenor, "还没有人见到李奶奶");
     }
 
     @Test

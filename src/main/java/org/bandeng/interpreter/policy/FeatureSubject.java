@@ -71,6 +71,7 @@ record FeatureSubject(Turn turn, Clause said, Subject.OfFeature subject) {
         }
         // A note that no push could deliver has left the conversation with staff.
         return command.is(GeneralCommand.Unclear.class, GeneralCommand.Complain.class)
+                        || command.equals(ThresholdRule.WORK_UNCLEAR)
                 ? !isAnnouncement()
                 : asks(command) || (command instanceof GeneralCommand.MessageToStaff && !subject.ours());
     }

@@ -61,6 +61,8 @@ record ThresholdRule(Turn turn, Readings readings) {
     /** 电梯那个取消 names its ticket, is too short to tell a story, and only leads to a question. */
     private static final int LONGEST_BARE_END = 6;
 
+    static final Command WORK_UNCLEAR = new GeneralCommand.Inform("work-unclear");
+
     static final int LOWEST_GOOD_SCORE = 3;
 
     ThresholdRule(Turn turn) {
@@ -203,7 +205,7 @@ record ThresholdRule(Turn turn, Readings readings) {
     private Command insteadOf(Command command) {
         if (command instanceof GeneralCommand.Work work) {
             return work.ticket().isEmpty()
-                    ? new GeneralCommand.Inform("work-unclear")
+                    ? WORK_UNCLEAR
                     : new GeneralCommand.Work(ScheduleBuilder.TELL_RESIDENT, work.ticket(), work.words(), true);
         }
         return command instanceof FollowUpCommand about

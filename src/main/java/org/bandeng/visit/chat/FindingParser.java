@@ -7,8 +7,9 @@ import org.bandeng.visit.Visit;
 /** Reads what a steward or a coordinator found. Bad news wins: a wrong "all is well" would end the search. Pure. */
 final class FindingParser {
 
-    private static final String NOT_REACHED = "没有?打通|打不通|[没无]有?人接|不接电话|电话.{0,3}(?:[没不]接|不通)|关机|停机|联系不[上到]|没有?联系[上到]"
-            + "|(?:电话|手机|座机|[打拨][了过])[^，,。门]{0,8}(?:[没不未]有?[接通]|无法接通|没人听|没(?:反应|回音)|占线|忙音|空号|不在服务区)|拨不通";
+    private static final String CALL = "(?:电话|手机|座机|[打拨][了过])";
+    private static final String NOT_REACHED = "没有?打通|打不通|[没无]有?人接|不接电话|电话.{0,3}(?:[没不]接|不通)|关机|停机|联系不[上到]|没有?联系[上到]|"
+            + CALL + "[^，,。门]{0,8}(?:[没不未]有?[接通]|无法接通|没人听|没(?:反应|回音)|占线|忙音|空号|不在服务区)|拨不通";
     private static final String KNOCKING = "敲.{0,8}";
     /** Knocking with nothing but the visitor's own efforts: 敲门叫了好几声. */
     private static final String OWN_EFFORT = "敲[0-9十分钟的里屋面家老门窗了过也都还是叫喊拍按铃人他她半天好很久几两三多次遍声下一直阵会，,\\s]{0,8}";
@@ -33,6 +34,7 @@ final class FindingParser {
             + "|[今明]天|[上中下]午|[早晚]上|下班后?|吃完饭|[一等待]会儿?|马上|现在|这就|[0-9一二两三四五六七八九十]点?半?|[过再]?去(?:看看|看一下)?(?![了过])){1,20}";
 
     private static final String THIRD_PERSON = "(?<!其)[他她](?!们)|老人";
+    private static final String FOR_DAYS = "(?:[0-9一两二三四五六七八九十几多半]个?(?:[天周月]|星期|礼拜)|[好很]久).{0,4}没";
     private static final String PERSON = "[人他她爷奶妈姨]";
 
     /** 物业说两天没见他了 only names who has told of the person. */
@@ -60,12 +62,21 @@ final class FindingParser {
                 || has(danger ? THIRD_PERSON : "(?s)^(?=.*[没不]).*(?:" + THIRD_PERSON + "|邻居.?说)", words);
     }
 
+    /** Whether the words say that a third person has not done something for days. That is a worry even without an open visit. */
+    static boolean missesSomebody(String words) {
+        return has(FOR_DAYS, words) && tellsOfSomebody(words, false);
+    }
+
+    static boolean mentionsCall(String words) {
+        return has(CALL, words);
+    }
+
     /** Whether the words only greet, thank or say when the colleague will go. */
     static boolean isAcknowledgement(String words) {
         return words.matches(ACKNOWLEDGEMENT);
     }
 
-    /** Whether bad news comes with more than the visitor's own efforts. Whatever that is counts as a worry: 没人应，报纸堆了三天. */
+    /** Whether bad news comes with more than the visitor's own efforts. Anything more counts as a worry: 没人应，报纸堆了三天. */
     static boolean saysMore(String words) {
         String rest = besides(words).replaceAll(HARMLESS, "");
         return !rest.matches("(?:[敲按铃门家里应答开去看过上打还是]|一直|半天)*+") && !isAcknowledgement(rest);

@@ -82,6 +82,12 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                 answer(VisitService.DOOR, Visit.Finding.SEEN, Visit.Finding.NO_ANSWER),
                 answer(VisitService.PHONE, Visit.Finding.REACHED, Visit.Finding.NOT_REACHED),
                 ChatCommand.of(
+                        WorryService.MISSED,
+                        (arguments, context) -> staff.findByResident(context.sender())
+                                .flatMap(member -> worries.missed(arguments.option(), member.id())),
+                        URGENT,
+                        CONFIDENTIAL),
+                ChatCommand.of(
                         WHICH,
                         (arguments, context) -> report(
                                 arguments.option(),
@@ -142,23 +148,37 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                 .filter(member -> !HomeFaults.isAboutWork(words, context) && !context.isInAssigneeDialog())
                 .flatMapMany(member -> visits.knownTo(member.id()))
                 .any(recipient -> saysSomethingOf(recipient.details().name(), words))
-                .flatMap(named -> named ? said(arguments, context) : saidDuringVisit(arguments, context));
+                .flatMap(named -> named || missesSomebody(words, context)
+                        ? said(arguments, context)
+                        : saidDuringVisit(arguments, context));
     }
 
-    /** While a visit is open, bad news without a name or an address is about its recipient, whatever came in between. */
+    private boolean missesSomebody(String words, MessageContext context) {
+        return FindingParser.missesSomebody(words) && hasNoOtherSubject(words, context);
+    }
+
+    private boolean hasNoOtherSubject(String words, MessageContext context) {
+        return !context.isInDialog()
+                && !context.isInEmergency(clock.instant())
+                && !FindingParser.pointsElsewhere(words)
+                && !HomeFaults.isAboutWork(words, context)
+                && context.placeIn(words).isEmpty();
+    }
+
+    /** While a visit is open, bad news without a name or an address is about its recipient, even after other messages. */
     private Mono<Notice> saidDuringVisit(Arguments arguments, MessageContext context) {
         String words = arguments.words();
         return latest(context)
-                .any(each -> !each.visit.isOver())
-                .filter(open -> open
-                        && !context.isInDialog()
-                        && !context.isInEmergency(clock.instant())
-                        && !FindingParser.pointsElsewhere(words)
-                        && !HomeFaults.isAboutWork(words, context)
-                        && context.placeIn(words).isEmpty())
-                .map(open -> context.isEmergency(words))
-                .flatMap(danger -> {
-                    if (FindingParser.tellsOfSomebody(words, danger)) {
+                .map(Latest::visit)
+                .filter(visit -> !visit.isOver())
+                .collectList()
+                .filter(open -> !open.isEmpty() && hasNoOtherSubject(words, context))
+                .flatMap(open -> {
+                    boolean danger = context.isEmergency(words);
+                    if (FindingParser.tellsOfSomebody(words, danger)
+                            || (!danger
+                                    && FindingParser.mentionsCall(words)
+                                    && open.stream().anyMatch(Visit::isUrgent))) {
                         return said(arguments, context);
                     }
                     // The danger may be anywhere, so its alarm does not get the recipient's address.
@@ -180,11 +200,23 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
     /** A name in the words decides which visit is meant. If several remain, the colleague is asked. */
     private Mono<Notice> said(Arguments arguments, MessageContext context) {
         String words = arguments.words();
-        return onlyFault(words, context).switchIfEmpty(Mono.defer(() -> openIfWorried(words, context)
-                .thenMany(latest(context))
-                .collectList()
-                .filter(all -> !all.isEmpty())
-                .flatMap(all -> said(words, all, context))));
+        return onlyFault(words, context)
+                .switchIfEmpty(Mono.defer(() -> saidBetweenVisits(words, context)))
+                .switchIfEmpty(Mono.defer(() -> openIfWorried(words, context)
+                        .thenMany(latest(context))
+                        .collectList()
+                        .filter(all -> !all.isEmpty())
+                        .flatMap(all -> said(words, all, context))));
+    }
+
+    /** Opens a visit for a worry without a name. Has a reply only if the steward must say who is meant. */
+    private Mono<Notice> saidBetweenVisits(String words, MessageContext context) {
+        return staff.findByResident(context.sender())
+                .filter(member -> missesSomebody(words, context))
+                .filterWhen(member -> visits.knownTo(member.id())
+                        .all(each -> !words.contains(each.details().name())))
+                .filterWhen(member -> justVisited(context).hasElement().map(recent -> !recent))
+                .flatMap(member -> worries.beginBetweenVisits(member.id()));
     }
 
     /** Takes words that say nothing but that the person is well and something is broken; empty for all others. */
@@ -304,7 +336,8 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
     private Mono<Notice> worry(Latest own, String words, Visit.@Nullable Finding bad, MessageContext context) {
         String rest = words.replace(own.name(), "");
         boolean danger = context.isEmergency(FindingParser.besides(rest));
-        Mono<Notice> remark = Mono.defer(() -> worries.remark(own.recipient, own.visit, words, own.colleague));
+        Mono<Notice> remark = Mono.defer(() ->
+                worries.remark(own.recipient, own.visit, words, FindingParser.mentionsCall(words), own.colleague));
         return worries.named(own.colleague, WorryService.Unnamed.values())
                 .then(Mono.justOrEmpty(bad))
                 .flatMap(finding -> service.report(own.recipient, own.visit.id(), finding, own.colleague))

@@ -27,14 +27,18 @@ function fitCategory(form) {
 
 // The check does not wait for a pause, because a clerk types for as long as the caller speaks.
 async function watchForDanger(form) {
-  if (!form.elements.warned || form.checking) { return; }
+  const card = one('.danger-card', form);
+  if (!card || form.checking) { return; }
+  const field = form.elements.words ?? form.elements.note;
   form.checking = true;
   try {
-    while (form.isConnected && form.elements.words.value !== (form.checkedWords ?? '')) {
-      const words = form.elements.words.value;
+    while (form.isConnected && field.value !== (form.checkedWords ?? '')) {
+      const words = field.value;
       const answer = await (await request('/inbox/report-danger', { cache: 'no-store', headers: { 'Report-Words': encodeURIComponent(words) } })).text();
       form.checkedWords = words;
-      showDanger(form, JSON.parse(answer || '{}'));
+      const danger = JSON.parse(answer || '{}');
+      // A note often tells of a danger that is being dealt with, so it only gets a warning.
+      if (field.name === 'note') { card.hidden = !danger.alarm; } else { showDanger(form, danger); }
       await new Promise(done => { setTimeout(done, 400); });
     }
   } finally {
@@ -63,6 +67,10 @@ function showDanger(form, { kind, alarm, advice = '' }) {
 on('input', 'form', watchForDanger);
 // A form that comes back with its unsent words has lost its card.
 on('focusin', 'form', watchForDanger);
+on('reset', '#note-form', form => {
+  one('.danger-card', form).hidden = true;
+  form.checkedWords = '';
+});
 on('change', '[name=urgent]', box => {
   box.byDanger = false;
   if (box.form?.elements.warned) { fitCategory(box.form); }

@@ -91,6 +91,23 @@ class DangerOnFormsIT extends TownStories {
                 .isEqualTo(false);
     }
 
+    @Test
+    @Tag(Tags.BROWSER)
+    void aNoteAboutADangerGetsAWarning() {
+        String page = "/inbox/tickets/" + lamp();
+        try (Browser desk = Browser.open(Browser.DESKTOP)) {
+            desk.go(program.address() + page).logIn("admin");
+            desk.press("内部备注");
+
+            desk.type("#note", "居民来电话说" + GAS);
+
+            desk.awaitWords("#note-form .danger-card", "备注不会叫人");
+            desk.photograph("note-danger-desktop");
+            desk.resize(Browser.PHONE).photograph("note-danger-phone");
+            assertThat(desk.complaints()).isEmpty();
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"rating, 5", "rating, ''", "withdraw, ''"})
     void aRemarkOnATicketRaisesTheAlarm(String form, String score) throws Exception {

@@ -34,6 +34,8 @@ public enum Cue implements Coded {
     PERSISTS("还是", "还不", "还没", "还在", "仍然", "依然"),
     NOT_YET("没"),
     ASKING("问"),
+    COMPLAINT("投诉"),
+    OTHERWISE("就", "不然", "否则"),
     LANDING("梯口"),
     DOWNSTAIRS("楼下"),
     OBSTRUCTS("占", "堵", "挡", "停");

@@ -41,6 +41,34 @@ class PropertyComplaintIT extends TownStories {
                 .doesNotContain(words);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            投诉物业，5号楼1单元301暖气不热三天了没人管，今天必须解决 | 暖气不热
+            我要投诉物业，5号楼1单元楼道灯坏了一个月都不修，赵师傅态度还特别差 | 楼道灯坏了
+            物业光收钱不干活，5号楼1单元电梯老坏，我要向社区投诉物业 | 电梯老坏
+            """)
+    void theRepairerGetsOnlyTheFault(String words, String fault) {
+        TestResident.of(program).says(words);
+
+        assertThat(hears(fitterZhao, fault)).doesNotContain("投诉", "态度", "收钱");
+        assertThat(program.value("select summary from ticket where level = 'community' and category = 'property-mgmt'"))
+                .isEqualTo(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            5号楼1单元楼道灯坏了，再不修我就投诉物业 | lighting
+            我要投诉5号楼1单元楼上半夜装修 | noise
+            投诉物业在5号楼门口乱划车位 | property-mgmt
+            """)
+    void oneMatterStaysOneTicket(String words, String category) {
+        TestResident.of(program).says(words);
+
+        assertThat(program.rows("select category from ticket"))
+                .extracting(row -> row.get("category"))
+                .containsExactly(category);
+    }
+
     private static TicketNumber open(Ticket beside, String category, String words, boolean today) {
         NewTicket complaint = new NewTicket(
                 beside.resident(), category, "物业服务", words, words, beside.place(), beside.placeText(), false, today);

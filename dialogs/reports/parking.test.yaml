@@ -78,3 +78,19 @@ stories:
         opens: { category: parking, place: "", summary: "这个月停车费扣了我两遍" }
         bot:
           - /登记好了/
+
+  - case: 半路没了声音，提醒一次，第二天接着来
+    turns:
+      - resident: 停车的事你们管不管
+        bot:
+          - 具体是什么情况？
+      - after: 30m
+        bot:
+          - /还差一点就登记好了/
+          - 具体是什么情况？
+      - after: 13h
+        bot: []
+      - resident: 继续
+        bot:
+          - /好的，接着说/
+          - 具体是什么情况？

@@ -82,7 +82,7 @@ public class StaffHandover implements CommandHandlers {
                 : transcript.staffWroteSince(context.sender(), passedOn).map(wrote -> !wrote);
     }
 
-    /** Hands the conversation back if the staff's lease has expired. Whoever still waits stays in the queue, although the bot answers again. */
+    /** Hands the conversation back if the staff's lease has expired. A resident who still waits stays in the queue, although the bot answers again. */
     Mono<Void> endExpiredLease(MessageContext context) {
         return context.resident().isWithStaff()
                 ? hasLease(context).flatMap(lease -> lease ? Mono.empty() : handBackUnlessWaiting(context))

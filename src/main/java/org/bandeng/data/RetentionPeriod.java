@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import lombok.extern.slf4j.Slf4j;
 
-/** How long a setting keeps data. A period under one day deletes nothing, because whoever writes {@code 12m} means months and gets minutes. */
+/** How long a setting keeps data. A period under one day deletes nothing, because an operator who writes {@code 12m} means months and gets minutes. */
 @Slf4j
 public record RetentionPeriod(Duration length, boolean tooShort) {
 

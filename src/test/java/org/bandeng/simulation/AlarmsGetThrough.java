@@ -71,7 +71,7 @@ final class AlarmsGetThrough implements Invariant {
                 .toList());
     }
 
-    /** Whoever has acted on an alarm, or has read of it in a reply, needs no push. */
+    /** A colleague who has acted on an alarm, or has read of it in a reply, needs no push. */
     private static boolean needsCall(Alarm alarm, Outcome outcome) {
         TicketState ticket = outcome.after().get(alarm.ticket);
         return isAlarm(ticket)

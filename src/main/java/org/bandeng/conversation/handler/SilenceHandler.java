@@ -65,7 +65,7 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
                 && !result.did(DialogAction.HandOver.class);
     }
 
-    /** Whoever has not answered one question would not answer the next, nor those of their other reports. */
+    /** Skips all further questions, also those of other reports, because the resident has stopped answering. */
     private Mono<TurnResult> register(TurnResult result, MessageContext context, int questionsLeft) {
         if (questionsLeft == 0
                 || OpenReport.unregistered(

@@ -76,7 +76,7 @@ class ColleagueWords implements ChatFeature {
                         && asks(last));
     }
 
-    /** Whoever proposes a time asks whether it suits. */
+    /** A proposed time counts as the question whether it suits. */
     private static boolean asks(TicketEvent event) {
         return event.cause() == ChangeReason.VISIT_PROPOSED
                 || (event.action() == TicketAction.ADD

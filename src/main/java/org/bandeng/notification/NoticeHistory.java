@@ -30,6 +30,22 @@ public class NoticeHistory {
                 where m.resident_id = any($2::bigint[]) and m.notice = $1 order by m.id desc limit 1""", notice, residents);
     }
 
+    /** Returns when a resident was written the notice of that name. */
+    public Flux<Instant> timesOf(String notice, ResidentId recipient) {
+        return sql.query(
+                Instant.class,
+                "select created_at from message where notice = $1 and resident_id = $2",
+                notice,
+                recipient);
+    }
+
+    /** Returns who was written the notice in a period, if the given words repeat its fact {@code text}. */
+    public Flux<Long> recipientsOf(String notice, String words, Instant from, Instant until) {
+        return sql.query(Long.class, """
+                select distinct resident_id from message
+                where notice = $1 and strpos($2, facts ->> 'text') > 0 and created_at between $3 and $4""", notice, words, from, until);
+    }
+
     /** Returns the recipient and name of each assignee notification about a ticket. */
     public Flux<StaffNotification> notificationsToStaff(long ticket) {
         return sql.query(

@@ -1,5 +1,6 @@
 package org.bandeng.ticket;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import lombok.RequiredArgsConstructor;
@@ -130,9 +131,37 @@ public class TicketDataStore implements PersonalDataStore {
                 order by e.id""".formatted(FOLLOWED), resident);
     }
 
+    /**
+     * A note in which the bot has passed on the answer of a volunteer or a car's owner. The history does not record who answered.
+     *
+     * @param volunteers all who were asked for the ticket
+     * @param named whether the note names the resident and no other volunteer
+     */
+    public record RelayedNote(
+            long id, long ticketId, long number, String note, Instant at, List<Long> volunteers, boolean named) {}
+
+    /** Returns the relayed notes on the tickets for which a resident was asked to volunteer, and all those of a period after some times. */
+    public Flux<RelayedNote> relayedNotesAround(ResidentId resident, List<Instant> times, Duration period) {
+        return sql.query(
+                RelayedNote.class,
+                """
+                select e.id, e.ticket_id, t.number, e.note, e.at, volunteers,
+                    array(select resident_id from volunteer where resident_id = any(volunteers) and name <> ''
+                        and strpos(e.note, name) > 0) = array[$1::bigint] as named
+                from ticket_event e join ticket t on t.id = e.ticket_id,
+                    lateral (select array(select resident_id from volunteer_assignment where ticket_number = t.number) as volunteers) asked
+                where e.type = 'note' and e.actor = 'system' and e.private and e.cause is null and e.note <> ''
+                    and ($1 = any(volunteers) or exists (select from unnest($2::bigint[]) since
+                        where extract(epoch from e.at) - since between 0 and $3::bigint))
+                order by e.id""",
+                resident,
+                times.stream().map(Instant::getEpochSecond).toList(),
+                period.toSeconds());
+    }
+
     /** Erases the words of an event, in the caller's transaction. */
-    public Mono<Void> eraseNote(NeighbourNote note) {
-        return allowErasing().then(sql.execute("update ticket_event set note = '' where id = $1", note.id));
+    public Mono<Void> eraseNote(long event) {
+        return allowErasing().then(sql.execute("update ticket_event set note = '' where id = $1", event));
     }
 
     @Override

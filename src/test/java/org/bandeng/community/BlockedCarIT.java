@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.bandeng.ops.privacy.ErasureService;
 import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Tags;
@@ -69,6 +70,31 @@ class BlockedCarIT extends StaffedOffice {
         program.rows(
                 "update delivery set status = 'held' where message_id = (select max(id) from message where notice = 'move-car') returning 1");
         push(guard.chat(), "没能确认送到");
+    }
+
+    @Test
+    void anErasedOwnersAnswerGoesAndAnothersStays() throws Exception {
+        TestResident erased = carOwner("揽翠苑", "宁A70341");
+        TestResident other = carOwner("叠石苑", "宁A70342");
+        Worker guard = worker("邓师傅", "保安", "揽翠苑", 1);
+        Worker otherGuard = worker("曹师傅", "保安", "叠石苑", 1);
+        guard.chat().says("请车主挪车 " + TestResident.of(program).reports("揽翠苑2栋楼下宁A70341堵着我的车出不去"));
+        otherGuard.chat().says("请车主挪车 " + TestResident.of(program).reports("叠石苑2栋楼下宁A70342堵着我的车出不去"));
+        push(erased, "尾号 341");
+        push(other, "尾号 342");
+        erased.says("我在出差，回不去");
+        other.says("我在开会，等会下来");
+        push(guard.chat(), "我在出差");
+        push(otherGuard.chat(), "我在开会");
+        // Earlier releases stored no sender.
+        program.rows("update message set facts = facts - 'sender' returning 1");
+
+        program.bean(ErasureService.class).erase(resident(erased).id()).block();
+
+        assertThat(program.rows("select note from ticket_event union all select content || facts from message")
+                        .toString())
+                .doesNotContain("我在出差")
+                .contains("{note=尾号 342 的车主回话：我在开会");
     }
 
     @Test

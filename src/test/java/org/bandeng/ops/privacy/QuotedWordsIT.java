@@ -8,8 +8,11 @@ import org.bandeng.TownStories;
 import org.bandeng.community.ResidentId;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A resident's words go from other people's conversations, too. */
 @Tag(Tags.SLOW)
@@ -49,6 +52,53 @@ class QuotedWordsIT extends TownStories {
         assertThat(tablesWith("得赔我")).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aVolunteersWordsGoFromTheTicketAndAnothersStay(boolean expired) throws Exception {
+        TestResident wu = volunteer("6号楼1单元101", "老吴", "修水管");
+        TestResident sun = volunteer("6号楼1单元102", "老孙", "修水管");
+        TicketNumber tap = tapOfferedTo(wu, sun);
+        sun.says("去不了，要接孙子放学");
+        aMomentPasses();
+        wu.says("我去");
+        aMomentPasses();
+        wu.says("有问题，阀芯锈死了");
+        hears(fitterZhao, "阀芯锈死");
+        asEarlierReleasesStored();
+        if (expired) {
+            // No message is near a note any more, as after the retention period.
+            program.rows(
+                    "update message set created_at = created_at - interval '2 hours' where author = 'resident' returning 1");
+        }
+
+        erase(wu);
+
+        assertThat(tablesWith("阀芯锈死")).isEmpty();
+        assertThat(notesOn(tap)).doesNotContain("老吴").contains("老孙", "接孙子放学");
+        assertThat(heard(fitterZhao, "volunteer-news")).anyMatch(text -> text.contains("接孙子放学"));
+    }
+
+    private TicketNumber tapOfferedTo(TestResident... volunteers) throws Exception {
+        TicketNumber tap = li.reports("6号楼2单元501 水龙头一直滴水");
+        fitterZhao.says("接单 " + tap);
+        for (TestResident each : volunteers) {
+            sends("/inbox/tickets/" + tap, "/volunteers", "volunteer=" + idOf(each));
+            hears(each, "需要帮忙");
+        }
+        aMomentPasses();
+        return tap;
+    }
+
+    private static void asEarlierReleasesStored() {
+        program.rows("update message set facts = facts - 'sender' - 'named' returning 1");
+    }
+
+    private static String notesOn(TicketNumber number) {
+        return (String) program.value(
+                "select string_agg(note, ' ') from ticket_event e join ticket t on t.id = ticket_id where number = "
+                        + number);
+    }
+
     private static void erase(TestResident resident) {
         program.bean(ErasureService.class)
                 .erase(new ResidentId(Long.parseLong(idOf(resident))))
@@ -56,7 +106,7 @@ class QuotedWordsIT extends TownStories {
     }
 
     private static List<String> tablesWith(String words) {
-        return Stream.of("message", "dialog_turn", "delivery", "home_visit_task", "topic_entry")
+        return Stream.of("message", "dialog_turn", "delivery", "home_visit_task", "topic_entry", "ticket_event")
                 .filter(table -> !program.rows(
                                 "select 1 from %s t where strpos(t::text, '%s') > 0".formatted(table, words))
                         .isEmpty())

@@ -39,7 +39,7 @@ public class ActivityNotices {
     public Notice notice(String name, Activity activity, Shift shift) {
         return notice(name, activity)
                 .with("time", ChineseDates.format(shift.day()) + time(activity))
-                .with("name", shift.name());
+                .naming(shift.residentId(), shift.name());
     }
     /** The announcement, with the question that signs up. */
     public Notice invitation(Activity activity) {

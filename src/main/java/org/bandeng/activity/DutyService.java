@@ -101,7 +101,7 @@ public class DutyService implements JobHandler {
                 .concatMap(shift -> giveUp(duty, shift))
                 .then(notifications.sendToStaff(
                         duty.organizerId(),
-                        notices.notice("duty-member-left", duty).with("name", signUp.name())))
+                        notices.notice("duty-member-left", duty).naming(signUp.residentId(), signUp.name())))
                 .then();
     }
 

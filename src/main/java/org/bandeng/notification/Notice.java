@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.bandeng.community.ResidentId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,12 @@ public record Notice(
                         ? lines.stream().map(String::valueOf).collect(Collectors.joining("\n"))
                         : value.toString());
         return new Notice(name, more, question, reserve, confidential, expiresAt);
+    }
+
+    /** Fills {@code name} with a resident's name, which is erased with them. The resident is null if they have no WeChat. */
+    public Notice naming(@Nullable ResidentId resident, String called) {
+        Notice named = with("name", called);
+        return resident == null || called.isEmpty() ? named : named.with("named", resident.value());
     }
 
     public Notice asking(ChatQuestion asked) {

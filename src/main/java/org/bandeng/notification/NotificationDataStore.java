@@ -13,6 +13,11 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class NotificationDataStore implements PersonalDataStore {
 
+    /** Takes the fact {@code name} out of a message. A surname alone stays in the text, because 周 is also part of 周三. */
+    static final String WITHOUT_NAME = """
+            content = case when length(facts ->> 'name') > 1 then replace(content, facts ->> 'name', '××') else content end,
+            facts = facts - 'named' || '{"name": "××"}'""";
+
     private final Sql sql;
 
     @Override
@@ -24,6 +29,8 @@ class NotificationDataStore implements PersonalDataStore {
                         with erased as (update message set content = '', facts = '{}'
                             where notice <> '' and facts ->> 'sender' = $1::bigint::text returning id)
                         delete from delivery where status in ('pending', 'held') and message_id in (select id from erased)""",
+                // A push that only names the resident is still delivered, because its recipient may have to act.
+                "update message set " + WITHOUT_NAME + " where notice <> '' and facts ->> 'named' = $1::bigint::text",
                 "delete from home_visit_task where resident_id = $1",
                 "delete from delivery_attempt where message_id in (select id from message where resident_id = $1)",
                 "delete from delivery where resident_id = $1",

@@ -163,6 +163,25 @@ public class NotificationService {
                     where starts_with(notice, $1) and facts ->> 'number' = any($2) returning id)
                 delete from delivery where status in ('pending', 'held') and message_id in (select id from erased)""", prefix, numbers);
     }
+
+    /** Takes a name out of the notifications with that prefix and {@code number}, which earlier releases stored without the fact {@code named}. */
+    public Mono<Void> eraseName(String prefix, long number, String name) {
+        return sql.execute(
+                "update message set " + NotificationDataStore.WITHOUT_NAME
+                        + " where starts_with(notice, $1) and facts ->> 'number' = $2::text and facts ->> 'name' = $3 and facts ->> 'named' is null",
+                prefix,
+                number,
+                name);
+    }
+
+    /** Takes a name out of the bot's replies that contain these words. */
+    public Mono<Void> eraseNameInReplies(String words, String name) {
+        return sql.execute(
+                "update message set content = replace(content, $2, '××') where author = 'bot' and strpos(content, $1) > 0 and strpos(content, $2) > 0",
+                words,
+                name);
+    }
+
     /** Returns the rendered text of a notice. */
     public String text(Notice notice) {
         return render(notice).text();

@@ -10,6 +10,7 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.data.PersonalDataStore;
 import org.bandeng.data.Sql;
+import org.bandeng.notification.NotificationService;
 import org.bandeng.ticket.TicketNumber;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
@@ -26,6 +27,7 @@ public class VolunteerRepository implements PersonalDataStore, ParticipationSour
 
     private final Sql sql;
     private final ResidentRepository residents;
+    private final NotificationService notifications;
     private final Clock clock;
 
     /** Returns the volunteers who live in a scope: new ones first, then those who were asked least. */
@@ -135,8 +137,14 @@ public class VolunteerRepository implements PersonalDataStore, ParticipationSour
 
     @Override
     public Mono<Void> erase(long resident) {
-        return sql.execute(
-                "with gone as (delete from volunteer where resident_id = $1) delete from volunteer_assignment where resident_id = $1",
-                resident);
+        return assignmentsOf(new ResidentId(resident))
+                .filter(each -> !each.name().isEmpty())
+                .collectList()
+                .flatMapIterable(all -> all)
+                .concatMap(each -> Mono.justOrEmpty(each.ticketNumber())
+                        .flatMap(ticket -> notifications.eraseName("volunteer-", ticket.value(), each.name())))
+                .then(sql.execute(
+                        "with gone as (delete from volunteer where resident_id = $1) delete from volunteer_assignment where resident_id = $1",
+                        resident));
     }
 }

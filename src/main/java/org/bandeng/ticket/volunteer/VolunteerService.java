@@ -141,7 +141,7 @@ public class VolunteerService implements TicketListener {
                 Notice.of(comes ? "volunteer-coming" : "volunteer-not-coming")
                         .with("number", ticket.number())
                         .with("title", ticket.title())
-                        .with("name", name));
+                        .naming(before.residentId(), name));
     }
 
     /** Thanks the volunteer when the ticket ends, or says that they need not go. */

@@ -78,6 +78,85 @@ class QuotedWordsIT extends TownStories {
         assertThat(heard(fitterZhao, "volunteer-news")).anyMatch(text -> text.contains("接孙子放学"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theReporterKeepsTheNewsOfAVolunteerWithoutTheName(boolean earlier) throws Exception {
+        TestResident wu = volunteer("6号楼1单元101", "老吴", "修水管");
+        tapOfferedTo(wu);
+        wu.says("我去");
+        hears(li, "来的是老吴");
+        if (earlier) {
+            asEarlierReleasesStored();
+        } else {
+            wu.says("退出志愿者");
+        }
+
+        erase(wu);
+
+        assertThat(tablesWith("老吴")).isEmpty();
+        assertThat(hears(li, "志愿者答应过来")).contains("来的是××");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStandInsNameGoesFromPushesAndFromTheDutyList(boolean earlier) throws Exception {
+        TestResident zhou = livingAt("5号楼1单元102");
+        onDutyWithLi(zhou);
+        clock.becomes(today().plusDays(1) + "T18:01");
+        hears(li, "提醒您值班");
+        li.says("明天要去医院，去不了");
+        hears(zhou, "您能替一次吗");
+        zhou.says("行，我来");
+        hears(li, "由老周接了");
+        hears(convenor, "由老周接了");
+        assertThat(li.says("值班表")).contains("老周");
+        if (earlier) {
+            asEarlierReleasesStored();
+        }
+
+        erase(zhou);
+
+        assertThat(tablesWith("老周")).isEmpty();
+        assertThat(program.value("select content from message where content like '%值班表（%'"))
+                .asString()
+                .contains("李阿姨", "××");
+    }
+
+    @Test
+    void theOrganizerStillHearsThatAnErasedMemberHasLeft() throws Exception {
+        TestResident zhou = livingAt("5号楼1单元102");
+        onDutyWithLi(zhou);
+        zhou.says("退出轮值");
+        hears(convenor, "老周退出了");
+        Object push = program.value("select id from message where notice = 'duty-member-left'");
+        program.rows("update delivery set status = 'held' where message_id = " + push + " returning 1");
+
+        erase(zhou);
+
+        assertThat(tablesWith("老周")).isEmpty();
+        convenor.says("你好");
+        hears(convenor, "××退出了");
+    }
+
+    private void onDutyWithLi(TestResident zhou) throws Exception {
+        sends(
+                "/inbox/activities",
+                "",
+                "kind=DUTY",
+                "title=会客厅",
+                "place=5号楼",
+                "venue=一楼",
+                "start=09:00",
+                "end=17:00",
+                "weekday=3",
+                "weekday=5");
+        hears(li, "哪天方便");
+        hears(zhou, "哪天方便");
+        li.says("星期三可以，我是李阿姨");
+        zhou.says("周五");
+        zhou.says("老周");
+    }
+
     private TicketNumber tapOfferedTo(TestResident... volunteers) throws Exception {
         TicketNumber tap = li.reports("6号楼2单元501 水龙头一直滴水");
         fitterZhao.says("接单 " + tap);

@@ -198,12 +198,24 @@ public class NotificationService {
                 words);
     }
 
-    /** Erases the notifications to staff and volunteers about a resident's ticket. One that still waits keeps its recipient, who is told the present state instead. */
+    /**
+     * Erases the notifications to staff and volunteers about a resident's ticket. One that still waits keeps its recipient, who is told
+     * the present state instead. The bot's replies to them go too if they name the ticket, except an alarm that has not arrived.
+     */
     public Mono<Void> eraseCopies(long ticketId, long ticketNumber) {
         return sql.execute("""
+                with copies as (select id, resident_id, notice, coalesce(facts ->> 'ticket.title', facts ->> 'title') as title from message
+                    where ticket_id = $1 and notice like 'work-%'
+                        or notice in ('work-added', 'volunteer-request') and facts ->> 'number' = $2::text
+                        or (kind = 'sealed' or notice like 'work-referral-%') and facts ->> 'ticket.number' = $2::text),
+                replies as (update message m set content = '' from (select distinct resident_id, title from copies) told
+                    where m.resident_id = told.resident_id and m.author = 'bot' and strpos(m.content, told.title) > 0
+                        and m.content ~ ('(^|[^0-9])' || $2::text || '($|[^0-9])')
+                        and not exists (select from delivery where message_id = m.id and urgent and status <> 'sent') returning m.id),
+                unsent as (delete from delivery where status in ('pending', 'held')
+                    and message_id in (select id from replies union select id from copies where notice = 'volunteer-request'))
                 update message set content = '', facts = jsonb_strip_nulls(jsonb_build_object('to.staff', facts -> 'to.staff'))
-                where ticket_id = $1 and notice like 'work-%' or notice = 'work-added' and facts ->> 'number' = $2::text
-                    or (kind = 'sealed' or notice like 'work-referral-%') and facts ->> 'ticket.number' = $2::text""", ticketId, ticketNumber);
+                where id in (select id from copies)""", ticketId, ticketNumber);
     }
 
     /** Takes an erased note out of the notifications about a ticket that quote it. */

@@ -1,6 +1,7 @@
 package org.bandeng.ops.privacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -8,6 +9,7 @@ import org.bandeng.TownStories;
 import org.bandeng.community.ResidentId;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,6 +138,27 @@ class QuotedWordsIT extends TownStories {
         assertThat(tablesWith("老周")).isEmpty();
         convenor.says("你好");
         hears(convenor, "××退出了");
+    }
+
+    @Test
+    void theFlatAndTheReportGoFromRepliesToHelpersWhenTheTicketHasEnded() throws Exception {
+        TestResident wu = volunteer("6号楼1单元101", "老吴", "修水管");
+        TicketNumber other = livingAt("5号楼2单元302").reports("5号楼2单元302 马桶堵了");
+        assertThat(fitterZhao.says("接单 " + other)).contains(other.toString());
+        TicketNumber tap = tapOfferedTo(wu);
+        assertThat(wu.says("我去")).contains("2单元501", "一直滴水");
+        assertThat(fitterZhao.says("我的任务")).contains("2单元501");
+        erase(li);
+
+        wangFang.does(TicketAction.WITHDRAW, tap, "不用修了");
+
+        await().until(() -> ticket(tap).summary().isEmpty());
+        assertThat(tablesWith("6号楼2单元501")).doesNotContain("message");
+        assertThat(tablesWith("一直滴水")).isEmpty();
+        assertThat(program.rows(
+                        "select 1 from message where author = 'bot' and content like '%%%s%%' and resident_id = %s"
+                                .formatted(other, idOf(fitterZhao))))
+                .isNotEmpty();
     }
 
     private void onDutyWithLi(TestResident zhou) throws Exception {

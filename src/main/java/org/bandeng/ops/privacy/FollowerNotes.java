@@ -59,7 +59,7 @@ class FollowerNotes {
     }
 
     private Mono<Void> eraseNote(long event, long ticketId, long number, String note) {
-        return tickets.eraseNote(event).then(notifications.eraseQuotes(ticketId, number, note));
+        return tickets.eraseNote(event).then(notifications.eraseQuotes(ticketId, number, event, note));
     }
 
     /** An owner's note repeats the end of the plate from the request. Once the messages have expired, only a volunteer's name is left. */

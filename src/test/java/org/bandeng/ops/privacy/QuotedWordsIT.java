@@ -11,6 +11,7 @@ import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketService;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,6 +160,27 @@ class QuotedWordsIT extends TownStories {
                         "select 1 from message where author = 'bot' and content like '%%%s%%' and resident_id = %s"
                                 .formatted(other, idOf(fitterZhao))))
                 .isNotEmpty();
+    }
+
+    @Test
+    void aFollowersCommentGoesFromAPushThatHadItMasked() {
+        TestResident reporter = TestResident.of(program);
+        TicketNumber tap = reporter.reports("5号楼2单元201厨房水龙头滴水");
+        program.bean(TicketService.class)
+                .join(tap, new ResidentId(Long.parseLong(idOf(li))), "")
+                .block();
+        fitterZhao.says("接单 " + tap);
+        assertThat(wangFang.resolves(tap, "换了阀芯")).isTrue();
+        hears(li, "换了阀芯");
+        hears(reporter, "换了阀芯");
+        reporter.says("1");
+        aMomentPasses();
+        li.says("2分，吵得我睡不着，电话13705550193");
+        assertThat(hears(fitterZhao, "睡不着")).doesNotContain("13705550193");
+
+        erase(li);
+
+        assertThat(tablesWith("睡不着")).isEmpty();
     }
 
     private void onDutyWithLi(TestResident zhou) throws Exception {

@@ -222,6 +222,13 @@ public class VisitService implements JobHandler {
         return scheduler.bringForward(SILENCE, visit.id(), clock.instant().plus(time));
     }
 
+    /** Gives a colleague who has not called yet the rest of their hour back, and returns the reply. */
+    public Mono<Notice> awaitCall(Recipient recipient, Visit visit) {
+        return scheduler
+                .schedule(SILENCE, visit.id(), visit.since().plus(visit.status().patience()))
+                .thenReturn(notice(recipient, visit));
+    }
+
     /** The notice that says what is to be done now. */
     public Notice notice(Recipient recipient, Visit visit) {
         if (visit.isOver()) {

@@ -77,7 +77,7 @@ public class WorryService implements JobHandler {
                 .delayUntil(reply -> visits.add(new Remark(visit.id(), by, words, clock.instant(), true)));
     }
 
-    /** No pattern knows every word for a failed call. So unclear words about the call count as one, unless the colleague says otherwise. */
+    /** No pattern knows every word for a failed call. So unclear words about the call leave only a few minutes to report it. */
     private Mono<Notice> replyDuringSearch(Recipient recipient, Visit visit, boolean mayHaveCalled, boolean calls) {
         if (visit.status() == Visit.Status.CALL && mayHaveCalled) {
             Notice question = VisitService.notice("visit-call-unclear", recipient, visit)
@@ -147,39 +147,25 @@ public class WorryService implements JobHandler {
 
     /**
      * Takes a steward's worry that names nobody while no visit is open. Opens the visit of the only person whom they can mean, and
-     * returns empty. If there are several, returns the question which is meant.
+     * returns empty. If there are several, returns the question which is meant. A danger does not wait for that answer.
      */
-    public Mono<Notice> beginBetweenVisits(StaffId steward) {
+    public Mono<Notice> beginBetweenVisits(StaffId steward, String words, boolean danger) {
         return visitedBy(steward)
                 .collectList()
+                .filter(meant -> meant.size() == 1 || !danger)
                 .flatMap(meant -> meant.size() > 1
-                        ? awaitName(steward, Unnamed.BETWEEN).thenReturn(whoIsMissed(meant))
+                        ? awaitName(steward, Unnamed.BETWEEN).thenReturn(whoIsMissed(meant, words))
                         : Flux.fromIterable(meant)
                                 .concatMap(service::openUnplanned)
                                 .then(Mono.empty()));
     }
 
-    private static Notice whoIsMissed(List<Recipient> meant) {
+    /** The question keeps the words until it is known whose visit gets them. */
+    private static Notice whoIsMissed(List<Recipient> meant, String words) {
         return Notice.of(MISSED)
                 .with("count", TIME_TO_NAME.toMinutes())
-                .asking(ChatQuestion.choice(MISSED, 0)
-                        .withOptions(meant.stream()
-                                .map(each -> ChatQuestion.Option.of(
-                                        each.id(), each.details().name()))
-                                .toList())
-                        .asFollowUp());
-    }
-
-    /** Makes the call due for the recipient whom a steward has chosen; empty if the steward does not visit them. */
-    @Transactional
-    public Mono<Notice> missed(long recipientId, StaffId steward) {
-        return visitedBy(steward)
-                .filter(each -> each.id() == recipientId)
-                .next()
-                .delayUntil(recipient -> named(steward, Unnamed.BETWEEN).then(service.openUnplanned(recipient)))
-                .flatMap(recipient -> visits.visitsOf(recipient)
-                        .next()
-                        .flatMap(visit -> service.report(recipient, visit.id(), Visit.Finding.NO_ANSWER, steward)));
+                .with("list", meant.stream().map(each -> each.details().name()).toList())
+                .asking(ChatQuestion.of(ChatQuestion.Type.TEXT, MISSED, 0).withContext(words));
     }
 
     /** Nobody misses a person who is known to be away. */

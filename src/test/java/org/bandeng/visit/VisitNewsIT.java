@@ -161,7 +161,7 @@ class VisitNewsIT extends TownStories {
 
     @ParameterizedTest
     @CsvSource({"true, 响了很久自己挂断了", "true, 提示说对方已欠费", "true, 一直是语音信箱", "false, 给他去了个电话，光响"})
-    void anUnclearCallCountsAsFailed(boolean byCoordinator, String words) throws Exception {
+    void anUnclearCallSoonOpensTheEmergency(boolean byCoordinator, String words) throws Exception {
         theVisitIsDue("老周");
         stewardChen.says("邻居说两天没见他了");
         stewardChen.says("门口的报纸也没拿");
@@ -199,7 +199,7 @@ class VisitNewsIT extends TownStories {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"垃圾三天没人清了", "他不同意拆", "老人活动室没开门", "师傅说他两天没空", "我妈说她三天没睡好"})
+    @ValueSource(strings = {"垃圾三天没人清了", "他不同意拆", "老人活动室三天没开门了", "邻居说垃圾三天没人清了", "师傅说他两天没空", "我妈说她三天没睡好"})
     void otherWordsOpenNoVisit(String words) throws Exception {
         areVisited("老周");
 
@@ -215,9 +215,51 @@ class VisitNewsIT extends TownStories {
 
         stewardChen.says("老周");
 
-        hears(convenor, "还没有人见到老周");
+        assertThat(hears(convenor, "邻居说两天没见他了")).contains("看望老周");
         assertThat(program.rows("select 1 from job where name like 'visit-unnamed%'"))
                 .isEmpty();
+    }
+
+    @Test
+    void aFailedCallOutlastsTheQuestionWho() throws Exception {
+        areVisited("老周", "李奶奶");
+        stewardChen.says("两天没见他了，电话也打不通");
+
+        assertThat(stewardChen.says("老周")).contains("请马上上门");
+    }
+
+    @Test
+    void aDangerDoesNotWaitForTheName() throws Exception {
+        areVisited("老周", "李奶奶");
+
+        assertThat(stewardChen.says("三天没见他了，门缝里有煤气味")).contains("119", "在哪里");
+
+        assertThat(program.rows("select 1 from ticket where urgent")).hasSize(1);
+    }
+
+    @Test
+    void aStewardMayMeanNoneOfThem() throws Exception {
+        areVisited("老周", "李奶奶");
+        stewardChen.says("他三天没回我消息");
+
+        assertThat(stewardChen.says("不是")).contains("不用给他们打电话");
+
+        assertThat(program.rows("select 1 from job where name like 'visit-unnamed%' union all select 1 from visit"))
+                .isEmpty();
+    }
+
+    @Test
+    void aCallStillToBeMadeKeepsItsHour() throws Exception {
+        theVisitIsDue("老周");
+        stewardChen.says("邻居说两天没见他了");
+        hears(convenor, "给本人打电话");
+        aMomentPasses();
+        assertThat(convenor.says("在开会，半小时后打电话")).contains("还没打");
+
+        convenor.says("还没打");
+
+        assertThat(program.value("select due_at > now() + interval '50 minutes' from job where name = 'visit-silence'"))
+                .isEqualTo(true);
     }
 
     @Test

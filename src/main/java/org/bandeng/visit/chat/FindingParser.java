@@ -33,7 +33,8 @@ final class FindingParser {
     private static final String ACKNOWLEDGEMENT = "(?:[\\p{P}\\p{S}\\s]|[好行嗯哦的了啊吧哈你您我就]|(?i:ok)|收到|知道|明白|没问题|多?谢|辛苦|在吗"
             + "|[今明]天|[上中下]午|[早晚]上|下班后?|吃完饭|[一等待]会儿?|马上|现在|这就|[0-9一二两三四五六七八九十]点?半?|[过再]?去(?:看看|看一下)?(?![了过])){1,20}";
 
-    private static final String THIRD_PERSON = "(?<!其)[他她](?!们)|老人";
+    private static final String PRONOUN = "(?<!其)[他她](?!们)";
+    private static final String THIRD_PERSON = PRONOUN + "|老人";
     private static final String FOR_DAYS = "(?:[0-9一两二三四五六七八九十几多半]个?(?:[天周月]|星期|礼拜)|[好很]久).{0,4}没";
     private static final String PERSON = "[人他她爷奶妈姨]";
 
@@ -64,7 +65,8 @@ final class FindingParser {
 
     /** Whether the words say that a third person has not done something for days. That is a worry even without an open visit. */
     static boolean missesSomebody(String words) {
-        return has(FOR_DAYS, words) && tellsOfSomebody(words, false);
+        // 老人 also begins the names of things: 老人活动室三天没开门.
+        return has(FOR_DAYS, words) && has(PRONOUN + "|老人[家已经都有这好]*" + FOR_DAYS + "|" + FOR_DAYS + ".{0,3}老人", words);
     }
 
     static boolean mentionsCall(String words) {

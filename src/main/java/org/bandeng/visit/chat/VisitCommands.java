@@ -16,6 +16,7 @@ import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
 import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.conversation.command.ConfidentialSenders;
+import org.bandeng.dialog.YesNo;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.visit.Recipient;
@@ -64,6 +65,13 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                         CONFIDENTIAL,
                         ChatCommand.Flag.STAFF),
                 ChatCommand.exact(
+                        "visit-not-called",
+                        ChatCommand.Reader.matching("还没有?打(?:电话)?呢?"),
+                        this::notCalledYet,
+                        URGENT,
+                        CONFIDENTIAL,
+                        ChatCommand.Flag.STAFF),
+                ChatCommand.exact(
                         "visit-finding",
                         ChatCommand.Reader.matching(FindingParser.ANY),
                         this::said,
@@ -81,12 +89,7 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                 ChatCommand.forNotes(VisitService.PHONE, this::noted, URGENT, CONFIDENTIAL),
                 answer(VisitService.DOOR, Visit.Finding.SEEN, Visit.Finding.NO_ANSWER),
                 answer(VisitService.PHONE, Visit.Finding.REACHED, Visit.Finding.NOT_REACHED),
-                ChatCommand.of(
-                        WorryService.MISSED,
-                        (arguments, context) -> staff.findByResident(context.sender())
-                                .flatMap(member -> worries.missed(arguments.option(), member.id())),
-                        URGENT,
-                        CONFIDENTIAL),
+                ChatCommand.of(WorryService.MISSED, this::missed, URGENT, CONFIDENTIAL),
                 ChatCommand.of(
                         WHICH,
                         (arguments, context) -> report(
@@ -216,7 +219,32 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                 .filterWhen(member -> visits.knownTo(member.id())
                         .all(each -> !words.contains(each.details().name())))
                 .filterWhen(member -> justVisited(context).hasElement().map(recent -> !recent))
-                .flatMap(member -> worries.beginBetweenVisits(member.id()));
+                .flatMap(member -> worries.beginBetweenVisits(member.id(), words, context.isEmergency(words)));
+    }
+
+    /** Takes the answer to the question who is missed. After a no, the earlier words count as an ordinary message. */
+    private Mono<Notice> missed(Arguments answer, MessageContext context) {
+        String earlier = answer.comment();
+        return staff.findByResident(context.sender())
+                .flatMap(member -> YesNo.isNo(answer.words())
+                        ? worries.named(member.id(), WorryService.Unnamed.BETWEEN)
+                                .thenReturn(Notice.of("visit-missed-nobody").with(ChatCommand.FORWARD, earlier))
+                        : visits.knownTo(member.id())
+                                .map(each -> each.details().name())
+                                .filter(answer.words()::contains)
+                                .collectList()
+                                .filter(names -> names.size() == 1)
+                                .flatMap(names -> said(new Arguments(0, names.get(0) + "，" + earlier, ""), context)));
+    }
+
+    /** The answer names nobody, so it counts for every call that is due. */
+    private Mono<Notice> notCalledYet(Arguments arguments, MessageContext context) {
+        return latest(context)
+                .filter(each -> each.visit.status() == Visit.Status.CALL)
+                .collectList()
+                .flatMapIterable(due -> due)
+                .concatMap(each -> service.awaitCall(each.recipient, each.visit))
+                .reduce((first, other) -> first);
     }
 
     /** Takes words that say nothing but that the person is well and something is broken; empty for all others. */

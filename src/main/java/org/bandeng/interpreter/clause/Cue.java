@@ -35,7 +35,7 @@ public enum Cue implements Coded {
     NOT_YET("没"),
     ASKING("问"),
     COMPLAINT("投诉"),
-    OTHERWISE("就", "不然", "否则"),
+    OTHERWISE("再不", "不然", "否则", "就投诉", "就去投诉"),
     LANDING("梯口"),
     DOWNSTAIRS("楼下"),
     OBSTRUCTS("占", "堵", "挡", "停");

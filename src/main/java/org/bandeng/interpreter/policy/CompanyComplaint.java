@@ -25,9 +25,7 @@ record CompanyComplaint(Turn turn, Clause said) {
         return turn.situation()
                 .scripts()
                 .named(SCRIPT)
-                .filter(company -> said.has(Cue.COMPLAINT)
-                        && said.parts().stream().anyMatch(part -> complains(part, company))
-                        && !new Sentences(said).isLetter())
+                .filter(company -> complainsOf(company) && !new Sentences(said).isLetter())
                 .map(company -> turn.decision()
                         .map(command -> command instanceof DialogCommand.Start start && isOneFault(start)
                                 ? separated(start, company)
@@ -36,8 +34,11 @@ record CompanyComplaint(Turn turn, Clause said) {
     }
 
     /** A threat is a part of the report: 再不修我就投诉物业. */
-    private static boolean complains(Clause part, Script company) {
-        return part.has(Cue.COMPLAINT) && part.namesThing(company) && !part.has(Cue.OTHERWISE);
+    private boolean complainsOf(Script company) {
+        return said.has(Cue.COMPLAINT)
+                && !said.has(Cue.OTHERWISE)
+                && said.affirmed().parts().stream()
+                        .anyMatch(part -> part.has(Cue.COMPLAINT) && part.namesThing(company));
     }
 
     private boolean isOneFault(DialogCommand.Start start) {

@@ -45,6 +45,7 @@ class PropertyComplaintIT extends TownStories {
     @CsvSource(delimiter = '|', textBlock = """
             投诉物业，5号楼1单元301暖气不热三天了没人管，今天必须解决 | 暖气不热
             我要投诉物业，5号楼1单元楼道灯坏了一个月都不修，赵师傅态度还特别差 | 楼道灯坏了
+            我就是要投诉物业，5号楼1单元楼道灯坏了一个月 | 楼道灯坏了
             物业光收钱不干活，5号楼1单元电梯老坏，我要向社区投诉物业 | 电梯老坏
             """)
     void theRepairerGetsOnlyTheFault(String words, String fault) {
@@ -58,6 +59,8 @@ class PropertyComplaintIT extends TownStories {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             5号楼1单元楼道灯坏了，再不修我就投诉物业 | lighting
+            5号楼1单元楼道灯坏了，再不修，我要投诉物业 | lighting
+            我不是要投诉物业，5号楼1单元楼道灯坏了 | lighting
             我要投诉5号楼1单元楼上半夜装修 | noise
             投诉物业在5号楼门口乱划车位 | property-mgmt
             """)

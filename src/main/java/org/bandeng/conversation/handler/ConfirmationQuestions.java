@@ -18,10 +18,12 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.reading.ExactConfirmation;
 import reactor.core.publisher.Mono;
 
 /** Asks whether a guess is right. This is no script, so that no edit of the dialogs can let a guess end a ticket. */
@@ -40,7 +42,7 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
         boolean reportAsks = ends
                 && !confirm.commands().isEmpty()
                 && before.after().dialogState().top() != null;
-        String words = confirm.again() ? insteadOfAnswer(confirm, context) : asked.words();
+        String words = confirm.again() ? insteadOfAnswer(confirm, situation, context) : asked.words();
         Mono<Input.Outcome> noted =
                 isNoted(confirm) && !words.isEmpty() ? actions.execute(note(asked, words), context) : Mono.empty();
         return noted.thenReturn(
@@ -51,11 +53,16 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                                 before.after().withConfirmation(asked))));
     }
 
-    /** Returns the words that came instead of an answer; empty if they say nothing, or a command has taken them. */
-    private static String insteadOfAnswer(Decision.Confirm confirm, MessageContext context) {
+    /** Returns the words that came instead of an answer; empty if they only agree or choose a ticket, or a command has taken them. */
+    private static String insteadOfAnswer(Decision.Confirm confirm, Situation situation, MessageContext context) {
         String text = context.understood().text();
+        boolean chooses = situation.question(OpenQuestion.Source.CONFIRMATION).orElse(null)
+                        instanceof OpenQuestion.OfConfirmation open
+                && !open.waiting().tickets().equals(confirm.question().tickets());
         boolean tells = AnswerPatterns.isSentence(text)
+                && !chooses
                 && !YesNo.of(text).isAnswer()
+                && ExactConfirmation.answer(text, confirm.question().kind(), situation.texts()) != YesNo.YES
                 && confirm.commands().stream().noneMatch(FollowUpCommand.class::isInstance);
         return tells ? text : "";
     }

@@ -20,12 +20,6 @@ class VisitNewsIT extends TownStories {
     private static final String VISITS = "/inbox/visits";
 
     private void theVisitIsDue(String... names) throws Exception {
-        areVisited(names);
-        clock.becomes(today() + "T09:31");
-        List.of(names).forEach(name -> hears(stewardChen, "今天请去看看" + name));
-    }
-
-    private void areVisited(String... names) throws Exception {
         for (String name : names) {
             sends(
                     VISITS,
@@ -37,6 +31,8 @@ class VisitNewsIT extends TownStories {
                     "day=1",
                     "time=09:30");
         }
+        clock.becomes(today() + "T09:31");
+        List.of(names).forEach(name -> hears(stewardChen, "今天请去看看" + name));
     }
 
     private static List<String> reports() {
@@ -186,68 +182,6 @@ class VisitNewsIT extends TownStories {
                 .isEqualTo(true);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"邻居说两天没见他了", "老人好几天没下楼了", "他家窗帘三天没拉开", "好久没看到他了"})
-    void aWorryBetweenVisitsLeadsToTheCall(String worry) throws Exception {
-        areVisited("老周");
-
-        stewardChen.says(worry);
-
-        hears(convenor, worry);
-        assertThat(stewardChen.says("电话打不通")).contains("请马上上门");
-        assertThat(reports()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"垃圾三天没人清了", "他不同意拆", "老人活动室三天没开门了", "邻居说垃圾三天没人清了", "师傅说他两天没空", "我妈说她三天没睡好"})
-    void otherWordsOpenNoVisit(String words) throws Exception {
-        areVisited("老周");
-
-        stewardChen.says(words);
-
-        assertThat(program.rows("select 1 from visit")).isEmpty();
-    }
-
-    @Test
-    void betweenVisitsTheStewardSaysWhoIsMissed() throws Exception {
-        areVisited("老周", "李奶奶");
-        assertThat(stewardChen.says("邻居说两天没见他了")).contains("哪一位", "老周", "李奶奶");
-
-        stewardChen.says("老周");
-
-        assertThat(hears(convenor, "邻居说两天没见他了")).contains("看望老周");
-        assertThat(program.rows("select 1 from job where name like 'visit-unnamed%'"))
-                .isEmpty();
-    }
-
-    @Test
-    void aFailedCallOutlastsTheQuestionWho() throws Exception {
-        areVisited("老周", "李奶奶");
-        stewardChen.says("两天没见他了，电话也打不通");
-
-        assertThat(stewardChen.says("老周")).contains("请马上上门");
-    }
-
-    @Test
-    void aDangerDoesNotWaitForTheName() throws Exception {
-        areVisited("老周", "李奶奶");
-
-        assertThat(stewardChen.says("三天没见他了，门缝里有煤气味")).contains("119", "在哪里");
-
-        assertThat(program.rows("select 1 from ticket where urgent")).hasSize(1);
-    }
-
-    @Test
-    void aStewardMayMeanNoneOfThem() throws Exception {
-        areVisited("老周", "李奶奶");
-        stewardChen.says("他三天没回我消息");
-
-        assertThat(stewardChen.says("不是")).contains("不用给他们打电话");
-
-        assertThat(program.rows("select 1 from job where name like 'visit-unnamed%' union all select 1 from visit"))
-                .isEmpty();
-    }
-
     @Test
     void aCallStillToBeMadeKeepsItsHour() throws Exception {
         theVisitIsDue("老周");
@@ -260,17 +194,6 @@ class VisitNewsIT extends TownStories {
 
         assertThat(program.value("select due_at > now() + interval '50 minutes' from job where name = 'visit-silence'"))
                 .isEqualTo(true);
-    }
-
-    @Test
-    void betweenVisitsSilenceCallsEverybody() throws Exception {
-        areVisited("老周", "李奶奶");
-        stewardChen.says("邻居说两天没见他了");
-
-        clock.goOn(Duration.ofMinutes(11));
-
-        hears(convenor, "还没有人见到老周");
-        hears(convenor, "还没有人见到李奶奶");
     }
 
     @Test

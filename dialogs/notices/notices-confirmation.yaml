@@ -95,5 +95,6 @@ work-action-public: ，居民看得到
 
 # 同事随口说的话记成内部备注。“转给居民{number}”是固定的说法，在微信里能点，请不要改。
 noted-internally: 记在编号 {ticket.number}（{ticket.title}）上了，只有同事看得到。要让居民也看到这句话，回复“转给居民{number}”。
+secret-noted: 这句话像是不想让居民知道的，只记给同事了。编号 {ticket.number} 还没有动，请换一句居民能看的话，再办一次。
 note-passed-on: 这句话转给编号 {ticket.number}（{ticket.title}）的居民了。
 note-not-passed-on: 没有转成：没找到您记的那句话，或者这一单已经不在您手上。要给居民捎话，请说“告诉住户”加上要说的话。

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the plain 告诉住户…, by which a colleague says that words are for the resident. */
+/** Reads whether a colleague's words are for the resident, as the plain 告诉住户… says. */
 public final class ToResident {
 
     /** 告诉住户了 and 跟住户说过 only report a talk. */
@@ -12,7 +12,21 @@ public final class ToResident {
             "(?:编号)?\\s?([0-9]{4,9})?[\\s,，]{0,3}(?:请|麻烦)?(?:帮我)?(?:(?:告诉|转告)(?:一?下)?(?:住户|居民|业主)|跟(?:住户|居民|业主)说(?=一[下声]|[\\s:：,，]))(?:一[下声])?+(?![了过的啦])[\\s:：,，]{0,3}+(.+)",
             Pattern.DOTALL);
 
+    private static final Pattern SECRET = Pattern.compile("(?:别|不要|甭)(?:[跟和对给].{1,3}[说讲提]|告诉|说是|让.{1,3}知道)");
+
+    private static final Pattern THIRD_PERSON = Pattern.compile("(?<!其)[他她]|这[家户人]|[住业][户主]|居民");
+
     private ToResident() {}
+
+    /** Returns whether the words ask the reader to keep something to themselves. */
+    public static boolean asksForSecrecy(String text) {
+        return SECRET.matcher(text).find();
+    }
+
+    /** Returns whether the words may be about the resident. An answer to them says 您, or names nobody. */
+    public static boolean speaksOfThem(String text) {
+        return THIRD_PERSON.matcher(text).find();
+    }
 
     /** Returns the number that stands before that opening. */
     public static Optional<String> numberOf(String text) {

@@ -19,6 +19,7 @@ import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.command.ToResident;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
 import org.bandeng.ticket.OnHold;
@@ -45,6 +46,9 @@ class AssigneeCommands {
     /** Commands whose note is read by a resident or colleague. */
     private static final Set<String> READ_BY_OTHERS =
             Set.of("note", "wait-resident", "wait-parts", "wait-office", "decline", "hand-over", "resolve", "explain");
+
+    private static final Set<String> READ_BY_RESIDENT =
+            Set.of("note", "wait-resident", "wait-parts", "wait-office", "resolve", "explain");
 
     private final StaffRepository staff;
     private final LeaveRepository leaves;
@@ -110,12 +114,19 @@ class AssigneeCommands {
                 .flatMap(each -> attachPhotos(work, each, context))
                 .then(Mono.defer(() -> work.freeWords()
                         ? sendOrNote(work.note(), ticket, who, context)
-                        : apply(work, ticket, who, context).map(Result::of)))
+                        : applyUnlessSecret(work, ticket, who, context)))
                 .onErrorReturn(IllegalTicketActionException.class, Result.refused(ticket, ""))
                 .onErrorReturn(PhotoMissingException.class, Result.refused(ticket, "photo"))
                 .onErrorReturn(TasksOpenException.class, Result.refused(ticket, "part"))
                 .onErrorReturn(MentionException.class, Result.refused(ticket, "mention"))
                 .defaultIfEmpty(Result.refused(ticket, ""));
+    }
+
+    /** The answer to 是怎么办好的 may be an aside that the resident must not get as the result. */
+    private Mono<Result> applyUnlessSecret(DialogAction.Work work, Ticket ticket, Actor who, MessageContext context) {
+        return READ_BY_RESIDENT.contains(work.command()) && ToResident.asksForSecrecy(work.note())
+                ? colleagueWords.note(work.note(), ticket, who).map(noted -> new Result(noted, false, "", true))
+                : apply(work, ticket, who, context).map(Result::of);
     }
 
     private Mono<Result> sendOrNote(String words, Ticket ticket, Actor who, MessageContext context) {
@@ -215,7 +226,7 @@ class AssigneeCommands {
         values.put("done", String.valueOf(result.done));
         values.put("lacks", result.lacks);
         if (result.internal) {
-            values.put(DialogActionExecutor.UNCHANGED, ColleagueWords.NOTED);
+            values.put(DialogActionExecutor.UNCHANGED, result.done ? ColleagueWords.NOTED : "secret-noted");
             values.put("number", ColleagueWords.referenceTo(result.ticket));
         }
         return Input.Outcome.of(values);

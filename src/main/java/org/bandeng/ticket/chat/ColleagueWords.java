@@ -57,12 +57,14 @@ class ColleagueWords implements ChatFeature {
         boolean confidential = Confidentiality.of(context.release().scripts()).covers(ticket);
         boolean mayAnswer = !confidential
                 && !QuestionForms.isQuestion(words)
+                && !ToResident.speaksOfThem(words)
                 && IdentifyingText.find(words).isEmpty()
                 && !NeighbourComplaint.pointsAtNeighbour(words);
         return Mono.justOrEmpty(ToResident.wordsOf(words))
                 // A second clause may be an aside: 告诉住户我明天去，别说是老王家的.
                 .filter(meant -> !confidential || Clauses.of(meant).size() == 1)
-                .switchIfEmpty(Mono.just(words).filter(any -> mayAnswer).filterWhen(any -> isAsked(ticket, author)));
+                .switchIfEmpty(Mono.just(words).filter(any -> mayAnswer).filterWhen(any -> isAsked(ticket, author)))
+                .filter(meant -> !ToResident.asksForSecrecy(meant));
     }
 
     /** Whether the last that anybody has said or done on the ticket is the reporter's question to this assignee. */

@@ -104,6 +104,33 @@ class ColleagueWordsIT extends TownStories {
         assertThat(toResident()).doesNotContain("老王");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "换配件要多少钱？, 别跟她说，这个其实保修期内不该收钱",
+        "需要我在家吗？, 这家人事儿特多，上次还赖账，先晾着",
+        "师傅能带个新的阀芯来吗？, 她老公刚出狱，去的时候小心点",
+        "换配件要多少钱？, 别说是我讲的，外面买便宜一半"
+    })
+    void anAsideIsNoAnswer(String question, String aside) {
+        accepted(TAP);
+        auntLi.says(question);
+
+        assertThat(assignee.says(aside)).contains("只有同事看得到");
+
+        assertThat(toResident()).doesNotContain(aside);
+    }
+
+    @Test
+    void aSecretIsNoResult() {
+        accepted(TAP);
+        assignee.says("办结 " + job);
+
+        assertThat(assignee.says("是他自己弄坏的，别跟他说是我说的")).contains("只记给同事", "还没有动").doesNotContain("不能这样办");
+
+        assertThat(toResident()).doesNotContain("弄坏");
+        assertThat(assignee.says("办结 " + job + " 给他换了个阀芯")).contains("办结了");
+    }
+
     @Test
     void aBareCommandSendsNoEarlierNote() {
         accepted(TAP);

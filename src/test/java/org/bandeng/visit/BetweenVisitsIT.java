@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BetweenVisitsIT extends TownStories {
 
     @ParameterizedTest
-    @ValueSource(strings = {"邻居说两天没见他了", "老人好几天没下楼了", "他家窗帘三天没拉开", "好久没看到他了"})
+    @ValueSource(strings = {"邻居说两天没见他了", "老人好几天没下楼了", "他家窗帘三天没拉开", "好久没看到他了", "老太太这两天没下楼", "对门说好几天没见老人出门了"})
     void aWorryBetweenVisitsLeadsToTheCall(String worry) throws Exception {
         areVisited("老周");
 
@@ -46,6 +46,24 @@ class BetweenVisitsIT extends TownStories {
         assertThat(hears(convenor, "邻居说两天没见他了")).contains("看望老周");
         assertThat(program.rows("select 1 from job where name like 'visit-unnamed%'"))
                 .isEmpty();
+    }
+
+    @Test
+    void aDarkWindowIsMoreThanALamp() throws Exception {
+        areVisited("老周");
+
+        stewardChen.says("老爷子窗帘一直拉着，晚上灯也不亮，我有点不放心");
+
+        assertThat(hears(convenor, "不放心")).contains("给本人打电话");
+    }
+
+    @Test
+    void aPersonJustSeenIsNotTheOneMissed() throws Exception {
+        areVisited("老周", "李奶奶");
+        stewardChen.says("李奶奶有点咳嗽");
+        stewardChen.says("见到李奶奶了，挺好的");
+
+        assertThat(stewardChen.says("邻居说两天没见他了")).contains("哪一位");
     }
 
     @Test

@@ -90,6 +90,17 @@ class VisitNewsIT extends TownStories {
     }
 
     @Test
+    void wordsAfterAcceptingAJobAreNoWorry() throws Exception {
+        theVisitIsDue("孙奶奶");
+        stewardChen.says("见到人了");
+        stewardChen.says("接单 " + livingAt("5号楼1单元101").reports("5号楼1单元楼上的狗天天半夜叫"));
+
+        assertThat(stewardChen.says("这人天天投诉，有点神经质")).doesNotContain("孙奶奶");
+
+        assertThat(status()).isEqualTo("seen");
+    }
+
+    @Test
     void aFallInTheBathroomHasTheAddress() throws Exception {
         theVisitIsDue("孙奶奶");
         stewardChen.says("见到人了，老人在卫生间摔倒了起不来");

@@ -13,6 +13,7 @@ import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Repair;
 import org.bandeng.interpreter.llm.ModelGuard;
 import org.bandeng.interpreter.policy.CommandPolicy;
@@ -77,7 +78,9 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
     /** A new report needs no memory, because its dialog or its ticket says when it was talked about. */
     private Optional<StoredSubject> subjectOf(Decision decision) {
         Subject subject = plan.subject();
-        if (decision.commands().stream().anyMatch(each -> each.startsReport(plan.situation()))) {
+        // After a step on a job, a colleague's next words are about that job and not about an earlier visit.
+        if (decision.has(GeneralCommand.Work.class)
+                || decision.commands().stream().anyMatch(each -> each.startsReport(plan.situation()))) {
             return Optional.empty();
         }
         boolean added = CommandPolicy.onlyAdds(decision);

@@ -36,6 +36,7 @@ final class FindingParser {
     private static final String PRONOUN = "(?<!其)[他她](?!们)";
     private static final String THIRD_PERSON = PRONOUN + "|老人";
     private static final String FOR_DAYS = "(?:[0-9一两二三四五六七八九十几多半]个?(?:[天周月]|星期|礼拜)|[好很]久).{0,4}没";
+    private static final String WORRY = "不放心|(?<![别用不])担心|不对劲";
     private static final String PERSON = "[人他她爷奶妈姨]";
 
     /** 物业说两天没见他了 only names who has told of the person. */
@@ -63,10 +64,11 @@ final class FindingParser {
                 || has(danger ? THIRD_PERSON : "(?s)^(?=.*[没不]).*(?:" + THIRD_PERSON + "|邻居.?说)", words);
     }
 
-    /** Whether the words say that a third person has not done something for days. That is a worry even without an open visit. */
+    /** Whether the writer worries about a third person, or has missed them for days. That counts even without an open visit. */
     static boolean missesSomebody(String words) {
         // 老人 also begins the names of things: 老人活动室三天没开门.
-        return has(FOR_DAYS, words) && has(PRONOUN + "|老人[家已经都有这好]*" + FOR_DAYS + "|" + FOR_DAYS + ".{0,3}老人", words);
+        return (has(FOR_DAYS, words) || has(WORRY, words))
+                && has(PRONOUN + "|老爷子|老太太|大[爷妈]|老人[家已经都有这好]*(?:" + FOR_DAYS + "|一直|今天|最近)|(?:没.{0,3}|担心)老人", words);
     }
 
     static boolean mentionsCall(String words) {

@@ -218,7 +218,7 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                 .filter(member -> missesSomebody(words, context))
                 .filterWhen(member -> visits.knownTo(member.id())
                         .all(each -> !words.contains(each.details().name())))
-                .filterWhen(member -> justVisited(context).hasElement().map(recent -> !recent))
+                .filterWhen(member -> latest(context).all(each -> each.visit.isOver()))
                 .flatMap(member -> worries.beginBetweenVisits(member.id(), words, context.isEmergency(words)));
     }
 

@@ -1,6 +1,7 @@
 package org.bandeng.interpreter.policy;
 
 import java.util.List;
+import java.util.Optional;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.clause.Clause;
@@ -13,49 +14,63 @@ import org.bandeng.interpreter.command.DialogCommand;
  * Gives an express complaint about the property company its own ticket beside the fault. On the fault's ticket, it would reach only
  * that company's repairer.
  */
-record CompanyComplaint(Turn turn, Clause said) {
+record CompanyComplaint(Turn turn) {
 
     private static final String SCRIPT = "property-mgmt";
 
-    CompanyComplaint(Turn turn) {
-        this(turn, turn.said());
-    }
-
     Decision apply() {
-        return turn.situation()
-                .scripts()
-                .named(SCRIPT)
-                .filter(company -> complainsOf(company) && !new Sentences(said).isLetter())
-                .map(company -> turn.decision()
-                        .map(command -> command instanceof DialogCommand.Start start && isOneFault(start)
-                                ? separated(start, company)
-                                : command))
-                .orElse(turn.decision());
-    }
-
-    /** A threat is a part of the report: 再不修我就投诉物业. */
-    private boolean complainsOf(Script company) {
-        return said.has(Cue.COMPLAINT)
-                && !said.has(Cue.OTHERWISE)
-                && said.affirmed().parts().stream()
-                        .anyMatch(part -> part.has(Cue.COMPLAINT) && part.namesThing(company));
-    }
-
-    private boolean isOneFault(DialogCommand.Start start) {
-        return start.requests().size() == 1 && turn.starts(start, Script::isConcrete);
+        return turn.decision()
+                .map(command -> command instanceof DialogCommand.Start start
+                                && start.requests().size() == 1
+                        ? turn.situation()
+                                .scripts()
+                                .named(SCRIPT)
+                                .flatMap(company -> separated(start, company))
+                                .orElse(start)
+                        : command);
     }
 
     /** The complaint keeps all words, because the fault is its reason. It comes first, so that later messages belong to the fault. */
-    private DialogCommand.Start separated(DialogCommand.Start start, Script company) {
+    private Optional<DialogCommand.Start> separated(DialogCommand.Start start, Script company) {
         Input.Words request = start.request();
-        Input.Words complaint = request.withText(said.text()).forScript(SCRIPT);
-        List<Input.Words> requests = said.read(request).parts().stream()
-                .filter(part -> !isOnlyAbout(company, part))
-                .reduce(Clause::and)
-                .filter(fault -> !Problems.concreteIn(fault).isEmpty())
-                .map(fault -> List.of(complaint.forToday(false), request.withText(fault.text())))
+        // A report that came in pieces has more words than the message.
+        Clause all = request.text().contains(turn.said().text()) ? turn.said().read(request) : turn.said();
+        boolean readAsComplaint = start.script().equals(SCRIPT);
+        if (!(readAsComplaint
+                        ? beginsWithFault(all)
+                        : turn.starts(start, Script::isConcrete) && complains(all, company))
+                || new Sentences(all).isLetter()) {
+            return Optional.empty();
+        }
+        Input.Words complaint = request.withText(all.text()).forScript(SCRIPT);
+        List<Input.Words> requests = (readAsComplaint ? Optional.of(all.first()) : withoutComplaint(all, company))
+                .flatMap(
+                        fault -> Problems.concreteIn(fault).stream().findFirst().map(problem -> request.withText(
+                                        fault.text())
+                                .forScript(readAsComplaint ? problem.script().name() : start.script())))
+                .map(fault -> List.of(complaint.forToday(false), fault))
                 .orElse(List.of(complaint));
-        return DialogCommand.Start.of(requests, start.replaces());
+        return Optional.of(DialogCommand.Start.of(requests, start.replaces()));
+    }
+
+    /** The repair must not wait for the community because a complaint follows it. */
+    private static boolean beginsWithFault(Clause words) {
+        Clause first = words.first();
+        return words.parts().size() > 1 && first.statesFault() && first.hasAddress() && !first.isPastOrSupposed();
+    }
+
+    /** A threat is a part of the report: 再不修我就投诉物业. */
+    private static boolean complains(Clause words, Script company) {
+        return words.has(Cue.COMPLAINT)
+                && !words.has(Cue.OTHERWISE)
+                && words.affirmed().parts().stream()
+                        .anyMatch(part -> part.has(Cue.COMPLAINT) && part.namesThing(company));
+    }
+
+    private static Optional<Clause> withoutComplaint(Clause words, Script company) {
+        return words.parts().stream()
+                .filter(part -> !isOnlyAbout(company, part))
+                .reduce(Clause::and);
     }
 
     private static boolean isOnlyAbout(Script company, Clause part) {

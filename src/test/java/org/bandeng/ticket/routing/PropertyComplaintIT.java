@@ -3,6 +3,7 @@ package org.bandeng.ticket.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import org.bandeng.TownStories;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
@@ -46,14 +47,22 @@ class PropertyComplaintIT extends TownStories {
             投诉物业，5号楼1单元301暖气不热三天了没人管，今天必须解决 | 暖气不热
             我要投诉物业，5号楼1单元楼道灯坏了一个月都不修，赵师傅态度还特别差 | 楼道灯坏了
             我就是要投诉物业，5号楼1单元楼道灯坏了一个月 | 楼道灯坏了
+            2号楼1单元402马桶堵了往外冒水，物业的赵师傅上回收了我两百块钱还骂人，我要投诉他 | 马桶堵了
+            1号楼1单元楼道灯坏了半个月，对物业公司非常不满意，请社区管管他们，物业经理还吃回扣 | 楼道灯坏了
+            5号楼1单元电梯又坏了，你们物业光收钱不干事，我要向社区举报物业公司 | 电梯又坏了
+            我要投诉物业 / 我家暖气不热 / 2号楼2单元303 | 暖气不热
+            我要投诉物业，太不负责了 / 3号楼2单元601家里停电了 | 停电了
             物业光收钱不干活，5号楼1单元电梯老坏，我要向社区投诉物业 | 电梯老坏
             """)
     void theRepairerGetsOnlyTheFault(String words, String fault) {
-        TestResident.of(program).says(words);
+        List<String> pieces = List.of(words.split(" / "));
 
-        assertThat(hears(fitterZhao, fault)).doesNotContain("投诉", "态度", "收钱");
+        pieces.forEach(TestResident.of(program)::says);
+
+        assertThat(hears(fitterZhao, fault)).doesNotContain("投诉", "举报", "态度", "钱", "回扣");
         assertThat(program.value("select summary from ticket where level = 'community' and category = 'property-mgmt'"))
-                .isEqualTo(words);
+                .asString()
+                .contains(pieces.get(0));
     }
 
     @ParameterizedTest

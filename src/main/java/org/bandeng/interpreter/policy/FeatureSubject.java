@@ -69,9 +69,10 @@ record FeatureSubject(Turn turn, Clause said, Subject.OfFeature subject) {
                     && turn.message().namedTicket(turn.situation()).isEmpty()
                     && !turn.namesThingOf(said, about.ticket());
         }
+        boolean unclear = command.is(GeneralCommand.Unclear.class, GeneralCommand.Complain.class)
+                || command.equals(ThresholdRule.WORK_UNCLEAR);
         // A note that no push could deliver has left the conversation with staff.
-        return command.is(GeneralCommand.Unclear.class, GeneralCommand.Complain.class)
-                        || command.equals(ThresholdRule.WORK_UNCLEAR)
+        return unclear
                 ? !isAnnouncement()
                 : asks(command) || (command instanceof GeneralCommand.MessageToStaff && !subject.ours());
     }

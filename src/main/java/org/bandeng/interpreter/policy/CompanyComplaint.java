@@ -34,7 +34,8 @@ record CompanyComplaint(Turn turn) {
     private Optional<DialogCommand.Start> separated(DialogCommand.Start start, Script company) {
         Input.Words request = start.request();
         // A report that came in pieces has more words than the message.
-        Clause all = request.text().contains(turn.said().text()) ? turn.said().read(request) : turn.said();
+        Clause requested = turn.said().read(request);
+        Clause all = requested.contains(turn.said().text()) ? requested : turn.said();
         boolean readAsComplaint = start.script().equals(SCRIPT);
         if (!(readAsComplaint
                         ? beginsWithFault(all)
@@ -53,10 +54,14 @@ record CompanyComplaint(Turn turn) {
         return Optional.of(DialogCommand.Start.of(requests, start.replaces()));
     }
 
-    /** The repair must not wait for the community because a complaint follows it. */
-    private static boolean beginsWithFault(Clause words) {
+    /** The repair must not wait for the community because a complaint follows it. A language model's category stays. */
+    private boolean beginsWithFault(Clause words) {
         Clause first = words.first();
-        return words.parts().size() > 1 && first.statesFault() && first.hasAddress() && !first.isPastOrSupposed();
+        return !turn.isChosen()
+                && words.parts().size() > 1
+                && first.statesFault()
+                && first.hasAddress()
+                && !first.isPastOrSupposed();
     }
 
     /** A threat is a part of the report: 再不修我就投诉物业. */

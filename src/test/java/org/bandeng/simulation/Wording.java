@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads a message about a ticket as its recipient would. */
 record Wording(String text, LocalDateTime now) {
 
-    private static final Pattern PLACE = Pattern.compile("幸福里[0-9]+号楼(?:[0-9]单元)?(?:[0-9]{3})?");
+    private static final Pattern PLACE =
+            Pattern.compile("幸福里(?:[0-9]+号楼(?:[0-9]单元)?(?:[0-9]{3})?|(?![0-9\\p{IsHan}]))");
     private static final Pattern TIME_LIMIT =
             Pattern.compile("(昨天|今天|明天|后天|([0-9]+)月([0-9]+)日)([0-9]+):([0-9]{2})(接单|接着办|办好)?");
     private static final Pattern SPOKEN_LIMIT =

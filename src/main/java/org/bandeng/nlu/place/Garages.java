@@ -20,6 +20,8 @@ final class Garages {
     private static final TextPattern ZONE_AND_NUMBER = TextPattern.compile("[a-z]区 ?-?[0-9]{1,3}(?![0-9-]|号?[楼栋幢座桩])");
     private static final TextPattern OTHER_ADDRESS = TextPattern.compile("商铺|门面|门市|店|单元");
 
+    private static final TextPattern UNDERGROUND = TextPattern.compile("(?:地下|负[0-9一二三])[^,。 ]{0,10}车位");
+
     private final List<Place> all;
 
     Garages(PlaceDirectory directory) {
@@ -29,12 +31,12 @@ final class Garages {
                 .toList();
     }
 
-    /** Returns the garages that the bay may be in; none if the text names no bay with a zone. */
+    /** Returns the garages that the bay may be in; none if the text names no bay that has a zone or is underground. */
     List<Place> withBay(String bay, String text) {
         boolean onlyBay =
                 text.strip().equalsIgnoreCase(bay) || (ZONE_AND_NUMBER.occursIn(text) && !OTHER_ADDRESS.occursIn(text));
         if (bay.isEmpty() || !Character.isLetter(bay.charAt(0)) || !(onlyBay || PARKING.occursIn(text))) {
-            return List.of();
+            return UNDERGROUND.occursIn(text) ? all : List.of();
         }
         List<Place> named = all.stream()
                 .filter(garage -> zones(garage).contains(bay.substring(0, 1)))

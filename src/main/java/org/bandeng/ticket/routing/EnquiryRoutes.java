@@ -5,11 +5,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Trade;
+import org.bandeng.nlu.FeeDispute;
 import org.bandeng.nlu.question.EverydayQuestions;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.routing.AssignmentPolicy.RoutingCriteria;
@@ -23,24 +23,14 @@ public final class EnquiryRoutes {
 
     public static final String CATEGORY = "policy-question";
 
-    private static final Set<String> WITH_FEES = Set.of("parking", "ev-charging");
-    private static final Pattern WRONG_FEE =
-            Pattern.compile("(?:重复|多|乱|错|又|双倍)[扣收]|重复[缴交付计]|[扣收交缴付].{0,8}[两二三23][次遍回笔份]"
-                    + "|[扣收算][错多重]|退.{0,3}[钱款费]|[钱款费额].{0,3}退|发票|涨价|[费价].{0,4}(?:太贵|太高|不对|不合理)");
-    private static final Pattern FAULT =
-            Pattern.compile("[坏占堵挡松屏]|故障|乱停|[充扫用拔]不|没(?:充|电|反应)|不(?:能?[充用]|[抬通亮走]|好使)|跳闸|离线");
-
     private EnquiryRoutes() {}
 
     static boolean appliesTo(RoutingCriteria criteria) {
         return (criteria.category().equals(CATEGORY) || disputesFee(criteria)) && !criteria.countsElapsedTime();
     }
 
-    /** Somebody has to check the accounts, and nothing needs a repair. */
     private static boolean disputesFee(RoutingCriteria criteria) {
-        return WITH_FEES.contains(criteria.category())
-                && WRONG_FEE.matcher(criteria.summary()).find()
-                && !FAULT.matcher(criteria.summary()).find();
+        return FeeDispute.isIn(criteria.category(), criteria.summary());
     }
 
     /** Returns the route to the property office, unless the office has chosen another level or a role for questions. */

@@ -18,7 +18,9 @@ final class NearbyPlaces {
     static List<Long> of(Place place, PlaceDirectory directory, boolean spreads) {
         Place root = spreads ? directory.compoundOf(place) : place;
         List<Place> near = new ArrayList<>(List.of(root));
-        for (int i = 0; i < near.size(); i++) {
+        // A lamp somewhere in the compound would otherwise make one problem of the lamps of all its buildings.
+        boolean withParts = spreads || root.kind() != Place.Kind.COMPOUND;
+        for (int i = 0; withParts && i < near.size(); i++) {
             near.addAll(directory.childrenOf(near.get(i)));
         }
         directory.selfAndAncestors(root).stream()

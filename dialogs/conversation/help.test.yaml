@@ -71,19 +71,15 @@ stories:
           - /没有您家附近的安排/
           - /还差个地点/
 
-  - case: 还没说地点就问要不要钱，先答再问，问法不重样
+  - case: 还没说地点就问要不要钱，答完就登记
     turns:
       - resident: 楼道灯坏了
         bot:
           - /几号楼/
       - resident: 来人要钱不
+        opens: { category: lighting, place: 幸福里, summary: "楼道灯坏了，来人要钱不" }
         bot:
           - 费用我说不准，您问的一起写在单上，请办事的人答复您。
-          - 还差个地点：这件事在哪里？说楼号单元，或者附近有什么都行。
-      - resident: 你是真人吗
-        opens: { category: lighting, place: "", summary: "楼道灯坏了，来人要钱不" }
-        bot:
-          - 我是自动助手，不是真人。登记的事由工作人员来办，想找人就回复“人工”。
           - /登记好了/
           - /还差具体地点/
 

@@ -54,11 +54,11 @@ stories:
       - resident: 路灯坏了
         bot: [/几号楼/]
       - resident: 坏三天了
-        opens: { category: lighting, place: "", summary: 路灯坏了，坏三天了 }
+        opens: { category: lighting, place: 幸福里, summary: 路灯坏了，坏三天了 }
         bot: [/登记好了/, /还差具体地点/]
       - resident: 老槐树底下
         does: [LocateTicket]
-        bot: [/地点是老槐树底下/]
+        bot: [/地点是幸福里（老槐树底下）/]
 
   - case: 不住的地方，不记成住址
     turns:

@@ -66,7 +66,7 @@ outage-document-mention: "{summary}（依据：{note}）"
 outage-none: 社区眼下没有{title}通知，临时出的故障我不一定知道。要是已经停了，回复“报修”，我来登记。
 outage-none-there: 社区眼下没有{place}的{title}通知，临时出的故障我不一定知道。要是已经停了，回复“报修”，我来登记。
 outage-unannounced: 社区眼下没有这里的{title}通知，我先按故障登记。
-outage-register-options: 报修/我要报修/要报修/登记/帮我登记/要登记/停了/已经停了/是停了/只有我家/就我家/只有我家这样
+outage-register-options: 报修/我要报修/要报修/登记/帮我登记/要登记/停了/已经停了/是停了/只有我家/就我家
 outage-register: 好的。
 outage-list-words: 通知/社区通知/有什么通知/停水通知/停电通知/停水停电通知/停气通知/停暖通知/停梯通知
 outage-list: 社区有通知：{list}

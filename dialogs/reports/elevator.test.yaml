@@ -66,7 +66,7 @@ stories:
           - 查好之前先别坐这部电梯。
           - 是几号楼几单元的电梯？
       - resident: 快散了
-        opens: { category: elevator, place: "", summary: 电梯老是抖，快散了 }
+        opens: { category: elevator, place: 幸福里, summary: 电梯老是抖，快散了 }
         bot: [/登记好了/, /还差具体地点/]
 
   - case: 当天要办的事，告诉居民先怎么办

@@ -27,6 +27,7 @@ english examples: [the lift is broken, the elevator is out of order, the lift is
 steps:
   - ask: place
     accept: place
+    if needed: true
     text: 是几号楼几单元的电梯？
 
   - offer to join: |-

@@ -51,7 +51,7 @@ stories:
   - case: 钱扣了两次，不问在哪里
     turns:
       - resident: "充电桩充一回电扣了两次钱"
-        opens: { category: ev-charging, place: "", summary: "充电桩充一回电扣了两次钱" }
+        opens: { category: ev-charging, place: 幸福里, summary: "充电桩充一回电扣了两次钱" }
         bot:
           - /登记好了/
 

@@ -30,15 +30,10 @@ steps:
   - set: fault
     to: 'problem.matches("坏|故障|充不|没充|不能充|不充|没电|不通电|没反应|不亮|黑屏|屏.{0,2}黑|跳闸|离线|扫不|用不了|不能用|不好使|不走字|松|拔不") ? "yes" : ""'
 
-  # 钱扣错了是查账的事，不用问在哪里；扣了钱没充上，还是要去看那个桩。
-  - when: fault == "" && problem.matches("(重复|多|乱|错|又|双倍)(扣|收)|重复(缴|交|付|计)|[扣收交缴付].{0,8}[两二三23](次|遍|回|笔|份)|[扣收算](错|多|重)|退.{0,3}[钱款费]|[钱款费额].{0,3}退|发票|涨价|[费价].{0,4}(太贵|太高|不对|不合理)")
-    then:
-      - hear: place
-        accept: place
-    otherwise:
-      - ask: place
-        accept: place
-        text: 在什么位置？比如“3号楼2单元”“充电棚”“地下车库”。
+  - ask: place
+    accept: place
+    if needed: true
+    text: 在什么位置？比如“3号楼2单元”“充电棚”“地下车库”。
 
   - ticket: open
     summary: "{request} {detail}"

@@ -24,7 +24,7 @@ subjects:
   - 扶手栏杆 扶手 栏杆 护栏 围栏
   - 窗户 窗子
   - 公告栏 宣传栏 告示栏 橱窗
-  - 防火门
+  - 防火门 闭门器
   - 雨棚
   - 挡车器 地锁
   - 饮水机 售水机
@@ -42,6 +42,7 @@ steps:
 
   - ask: place
     accept: place
+    if needed: true
     text: 在什么位置？
 
   - offer to join: |-

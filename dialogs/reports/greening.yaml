@@ -15,6 +15,7 @@ steps:
 
   - ask: place
     accept: place
+    if needed: true
     text: 在什么位置？说最近的楼号就行。
 
   - ticket: open

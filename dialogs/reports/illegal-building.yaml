@@ -14,6 +14,7 @@ steps:
 
   - ask: place
     accept: place
+    if needed: true
     text: 在什么位置？
 
   - ticket: open

@@ -25,6 +25,7 @@ english examples: [the light is broken, the stairwell light does not come on, th
 steps:
   - ask: place
     accept: place
+    if needed: true
     text: 是几号楼几单元，还是小区哪个位置？
 
   - offer to join: |-

@@ -15,6 +15,7 @@ steps:
 
   - ask: place
     accept: place
+    if needed: true
     text: 您家在几号楼几单元？
 
   - ticket: open

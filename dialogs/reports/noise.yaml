@@ -15,6 +15,7 @@ steps:
 
   - ask: place
     accept: place
+    if needed: true
     text: 声音是从哪里来的？说楼号单元，或者附近是什么地方。
 
   - ticket: open

@@ -75,7 +75,7 @@ stories:
   - case: 钱扣了两次，不问在哪里
     turns:
       - resident: "这个月停车费扣了我两遍"
-        opens: { category: parking, place: "", summary: "这个月停车费扣了我两遍" }
+        opens: { category: parking, place: 幸福里, summary: "这个月停车费扣了我两遍" }
         bot:
           - /登记好了/
 

@@ -29,15 +29,10 @@ steps:
   - set: problem
     to: request + " " + detail
 
-  # 钱扣错了是查账的事，不用问在哪里；杆不抬、机器坏了还是要去现场。
-  - when: problem.matches("(重复|多|乱|错|又|双倍)(扣|收)|重复(缴|交|付|计)|[扣收交缴付].{0,8}[两二三23](次|遍|回|笔|份)|[扣收算](错|多|重)|退.{0,3}[钱款费]|发票|涨价|[费价].{0,4}(太贵|太高|不对|不合理)") && !problem.matches("不抬|坏|占|堵|挡")
-    then:
-      - hear: place
-        accept: place
-    otherwise:
-      - ask: place
-        accept: place
-        text: 在什么位置？比如“3号楼楼下”“东门”“地下车库”。
+  - ask: place
+    accept: place
+    if needed: true
+    text: 在什么位置？比如“3号楼楼下”“东门”“地下车库”。
 
   - ticket: open
     summary: "{request} {detail}"

@@ -15,6 +15,7 @@ steps:
 
   - ask: place
     accept: place
+    if needed: true
     text: 在什么位置，或者是几号楼的？
 
   - ticket: open

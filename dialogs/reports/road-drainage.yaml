@@ -27,6 +27,7 @@ steps:
 
   - ask: place
     accept: place
+    if needed: true
     text: 在什么位置？家里的说楼号、单元和房号，外面的说最近的楼号就行。
 
   - offer to join: |-

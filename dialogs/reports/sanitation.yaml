@@ -34,6 +34,7 @@ steps:
 
   - ask: place
     accept: place
+    if needed: true
     text: 在什么位置？比如“3号楼2单元”“东门垃圾站”。
 
   - offer to join: |-

@@ -22,6 +22,7 @@ steps:
 
   - ask: place
     accept: place
+    if needed: true
     text: 在什么位置？
 
   - when: situation == "door"

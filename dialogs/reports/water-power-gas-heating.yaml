@@ -30,6 +30,7 @@ steps:
 
   - ask: place
     accept: place
+    if needed: true
     text: 在几号楼几单元几室？公共地方就说大概位置。
 
   - offer to join: |-

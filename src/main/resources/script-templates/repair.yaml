@@ -10,6 +10,7 @@ examples:  # 居民会怎么开口，一行一句，越多越好
 steps:  # 一步一步往下走；居民已经说过的不会再问
   - ask: place
     accept: place
+    if needed: true
     text: 是哪里的SUBJECT？
 
   - choose: fault

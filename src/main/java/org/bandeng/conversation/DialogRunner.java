@@ -28,9 +28,6 @@ import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Variables;
-import org.bandeng.dialog.slot.PlaceSlot;
-import org.bandeng.dialog.slot.PlaceWords;
-import org.bandeng.interpreter.command.Repair;
 import org.bandeng.knowledge.Enquiry;
 import org.bandeng.knowledge.FoundAnswer;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +102,11 @@ public class DialogRunner {
         }
         return action == null
                 ? Mono.just(result)
-                : actions.execute(action, run.context)
+                : actions.execute(
+                                NewReport.of(action, run.context)
+                                        .map(NewReport::located)
+                                        .orElse(action),
+                                run.context)
                         .flatMap(outcome -> executeActions(run, run.next(action, outcome)));
     }
 
@@ -180,35 +181,11 @@ public class DialogRunner {
             if (unchanged != null && since.removeIf(part -> part.is(ReplyPart.Kind.RECEIPT))) {
                 since.add(0, context.release().notices().part(ReplyPart.Kind.RECEIPT, unchanged, values));
             }
-            if (action instanceof DialogAction.OpenTicket open && isReport(open)) {
-                boolean today = Boolean.parseBoolean(values.get("ticket.today"));
-                String repairs = Repair.line(
-                        context.release().notices(), today, !open.placeText().isEmpty());
-                replies.add(ReplyPart.Kind.LINKS.of(repairs));
-                if (lacksPlace(open)) {
-                    // The question is not repeated, but nobody can come without its answer.
-                    replies.add(context.release().notices().part(ReplyPart.Kind.ADVICE, "place-missing", Map.of()));
-                }
-            }
+            NewReport.of(action, context)
+                    .ifPresent(report -> replies.addAll(report.closingParts(
+                            Boolean.parseBoolean(values.get("ticket.today")),
+                            result.effect() == null && result.state().top() != null)));
             return result;
-        }
-
-        private boolean lacksPlace(DialogAction.OpenTicket open) {
-            return open.place().isEmpty()
-                    && (open.placeText().isEmpty() || PlaceWords.fitAnyBuilding(open.placeText()))
-                    && DialogEngine.pendingQuestion(context.release().scripts(), context.dialogState())
-                            .filter(asked -> asked.kind() instanceof PlaceSlot)
-                            .isPresent();
-        }
-
-        /** Praise and questions have no place, deadline or category that a resident would want to put right. */
-        private boolean isReport(DialogAction.OpenTicket open) {
-            return !open.urgent()
-                    && context.release()
-                            .scripts()
-                            .named(open.category())
-                            .filter(script -> script.asksForPlace() && !script.answersQuestions())
-                            .isPresent();
         }
 
         EngineResult lookUp(DialogAction.FindAnswer find) {

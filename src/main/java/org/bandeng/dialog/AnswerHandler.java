@@ -126,7 +126,7 @@ final class AnswerHandler {
     void evade(Input.Words words, Script script, DialogFrame top) {
         if (script.isFallback() && wasAskedAgain(top) && !words.text().isEmpty()) {
             answer(words, script, top);
-        } else if (asksForPlace(script, top) && script.opensTicket() && top.tries() == 0) {
+        } else if (asksForPlace(script, top) && script.opensTicket() && !script.registersFirst() && top.tries() == 0) {
             // 好的 and 等我看看 only put the answer off.
             turn.replaceTop(top.withFailedAttempt());
             runner.run(null);

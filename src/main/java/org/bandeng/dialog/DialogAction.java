@@ -27,7 +27,21 @@ public sealed interface DialogAction {
             String placeText,
             boolean urgent,
             boolean today)
-            implements DialogAction {}
+            implements DialogAction {
+
+        public OpenTicket at(Answer where) {
+            return new OpenTicket(category, title, summary, words, where.value(), where.text(), urgent, today);
+        }
+
+        /** Returns it without a place, and with the words that stood there at the end of the report. */
+        public OpenTicket withPlaceInText() {
+            return new OpenTicket(category, title, withPlace(summary), withPlace(words), "", "", urgent, today);
+        }
+
+        private String withPlace(String text) {
+            return text.contains(placeText) ? text : text + "，" + placeText;
+        }
+    }
 
     /**
      * Adds the resident's last message to a ticket. Outcome: empty.

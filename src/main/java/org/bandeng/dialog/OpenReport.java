@@ -37,6 +37,14 @@ public final class OpenReport {
                 .reduce((earlier, later) -> later);
     }
 
+    /** Returns whether a report waits for a place that its script asks for only if needed. */
+    public static boolean waitsForPlaceIfNeeded(Scripts scripts, ConversationState state) {
+        return unregistered(scripts, state).isPresent()
+                && DialogEngine.pendingQuestion(scripts, state)
+                        .filter(asked -> asked.kind() instanceof PlaceSlot slot && slot.ifNeeded())
+                        .isPresent();
+    }
+
     /** Returns whether a report waits for an answer that it can do without: its place, or an optional one. */
     public static boolean needsNoAnswer(Scripts scripts, ConversationState state) {
         return unregistered(scripts, state).isPresent()

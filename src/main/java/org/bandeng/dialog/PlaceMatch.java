@@ -15,6 +15,9 @@ public record PlaceMatch(List<Candidate> places, boolean complete, boolean named
     /** No place was named. */
     public static final PlaceMatch NOWHERE = new PlaceMatch(List.of(), false, false);
 
+    /** The report is to be registered without a question for its place. */
+    public static final PlaceMatch NOT_NEEDED = new PlaceMatch(List.of(), true, false);
+
     public PlaceMatch {
         places = List.copyOf(places);
     }

@@ -171,6 +171,12 @@ public record Script(Head head, List<Step> steps, List<Line> lines, Map<String, 
         return questions().anyMatch(question -> question.kind() instanceof PlaceSlot slot && slot.home());
     }
 
+    /** Whether its reports wait for their place only if they must. */
+    public boolean registersFirst() {
+        return opensOrdinaryTickets()
+                && questions().anyMatch(question -> question.kind() instanceof PlaceSlot slot && slot.ifNeeded());
+    }
+
     public boolean isForEvent(String event) {
         return head.events().contains(event);
     }

@@ -41,6 +41,14 @@ record SlotFiller(ScriptRunner runner) {
 
     /** The place of a report is asked for once. Only the question for the unit or a choice may follow. */
     private SlotMatch asLastAnswer(Question question, Input given, SlotMatch match) {
+        Answer building = slotContext(question).coarse();
+        if (given instanceof Input.Words words
+                && words.place().wide()
+                && words.place().isOne()
+                && building.text().startsWith(words.place().one().name())) {
+            // A place only gets more exact.
+            return new SlotMatch.Filled(building, "话里提到");
+        }
         if (match instanceof SlotMatch.Partial partial && partial.wide() && given instanceof Input.Words words) {
             return new SlotMatch.Filled(
                     PlaceSlot.spotIn(words).orElse(partial.candidate().answer()), "话里提到");
@@ -134,7 +142,7 @@ record SlotFiller(ScriptRunner runner) {
             return Optional.of(runner.next());
         }
         // An unknown place, such as a nonexistent 18号楼, gets the retry prompt instead of the first question.
-        return match.named() && match.places().isEmpty()
+        return match.named() && match.places().isEmpty() && !kind.ifNeeded()
                 ? Optional.of(handleNoMatch(question, runner.state().opening()))
                 : Optional.empty();
     }

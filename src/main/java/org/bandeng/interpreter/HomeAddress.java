@@ -34,7 +34,7 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
     private static final TextPattern INDOORS = TextPattern.compile("楼[道梯里上]|电梯|单元|走廊|[门大]厅|[我俺]们?家|[家屋]里|[渗漏]");
 
     private static final TextPattern AT_HOME =
-            TextPattern.compile("(?<!不是)[我咱俺]们?家|(?<![妈爸人居儿子友他她])家(?:里|门口)|我们楼|我们单元|我住的");
+            TextPattern.compile("(?<!不是)[我咱俺]们?家(?!的?车位)|(?<![妈爸人居儿子友他她])家(?:里|门口)|我们楼|我们单元|我住的");
 
     /**
      * Creates the address of a room at a place.

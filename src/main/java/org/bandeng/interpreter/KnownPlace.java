@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.community.Place;
 import org.bandeng.dialog.CorrectionParser;
+import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.slot.PlaceWords;
 import org.bandeng.nlu.place.PlaceReading;
@@ -36,6 +37,25 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
         return new KnownPlace(reader, reader.placeWithId(ticket.placeId()), ticket.place());
     }
 
+    /** Returns whether nobody could go there, because it is nothing or only a compound. */
+    public boolean isVague() {
+        return name.isEmpty()
+                || (place != null && place.kind() == Place.Kind.COMPOUND && name.equals(place.fullName()));
+    }
+
+    /** Gives words the place of a ticket, unless nobody could go there. */
+    public static Input.Words locate(MessageReader reader, KnownTicket ticket, Input.Words words) {
+        return of(reader, ticket).isVague() ? words : ticket.locate(words);
+    }
+
+    /** Returns whether it is the inside of one building that has units. */
+    public boolean lacksUnit() {
+        return place != null
+                && place.kind() == Place.Kind.BUILDING
+                && !detail().matches("[（、].*")
+                && reader.directory().childrenOf(place).stream().anyMatch(KnownPlace::isIndoors);
+    }
+
     /** Returns the name of another place without the compound that both are in, which nobody says. */
     public String nameOf(PlaceMatch other) {
         String compound =
@@ -56,6 +76,7 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
         PlaceReading reading =
                 reader.understanding().place(BEFORE_FLOOR.matcher(words).replaceAll(" "), reader.directory(), context);
         if (place == null
+                || isVague()
                 || reading.places().size() > 1
                 || (reading.named() && reading.places().isEmpty())) {
             return withKnownFloor(reading)
@@ -75,7 +96,7 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
     /** A report at 五楼 or 2单元 keeps that when the building follows. */
     private Optional<PlaceMatch> withKnownFloor(PlaceReading reading) {
         return reading.places().stream()
-                .filter(named -> !name.isEmpty()
+                .filter(named -> !isVague()
                         && reading.places().size() == 1
                         && isIndoors(named)
                         && reading.detail().isEmpty())
@@ -103,7 +124,7 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
     public boolean isRefinedBy(PlaceMatch match) {
         Place other = reader.placeWithId(match.one().value());
         if (place == null || other == null) {
-            return name.isEmpty() || (place == null && isIndoors(other) && PlaceWords.fitAnyBuilding(name));
+            return isVague() || (place == null && isIndoors(other) && PlaceWords.fitAnyBuilding(name));
         }
         String added = match.one().name().substring(other.fullName().length());
         return reader.directory().isWithin(/* place= */ other, /* outer= */ place)

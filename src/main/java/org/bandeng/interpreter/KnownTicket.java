@@ -139,6 +139,11 @@ public record KnownTicket(
         return scripts.named(script).filter(Script::answersQuestions).isPresent();
     }
 
+    /** Returns whether digits are its number, or stand in its place or its report. */
+    public boolean hasNumber(String digits) {
+        return number.equals(digits) || place.contains(digits) || words.contains(digits);
+    }
+
     public boolean isOwn() {
         return relation == Relation.OWN;
     }

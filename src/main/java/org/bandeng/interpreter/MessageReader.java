@@ -41,8 +41,8 @@ public record MessageReader(
             "(?:住在?|家在|爬[了的上到]?)[0-9一二两三四五六七八九十]{1,3}[楼层]|^(?:还有|另外)?(?:我们?家|就?[是在])?(?=[0-9]{1,2}0[1-9])");
 
     /** 全小区业主 are people, and 整个小区就我们楼 is one building. */
-    private static final TextPattern EVERYWHERE =
-            TextPattern.compile("(?:[全整]个?小区|每一?[栋幢]楼?|每个楼|所有楼栋)(?![楼的]?(?:业主|居民|住户|人)|[都也]?[就只])");
+    private static final TextPattern EVERYWHERE = TextPattern.compile(
+            "(?:[全整]个?小区|每一?[栋幢]楼?|每个楼|所有楼栋|不[止只光仅]是?一[栋幢]楼?|好几[栋幢]楼?)(?![楼的]?(?:业主|居民|住户|人)|[都也]?[就只])");
 
     private static final TextPattern INTRODUCTION = TextPattern.compile(
             "^(?:.{0,4}好[，,！! ])?(?:(?:我|本人)家?[是住][^，,。 ]{0,20}(?:[0-9室楼栋幢]|单元)的?|[^，,。 诉报]{2,24}(?:居民|业主|住户|租户))[，,。 ]");
@@ -85,10 +85,24 @@ public record MessageReader(
                 return new PlaceMatch(List.of(new Candidate("", address.group())), true, true);
             }
         }
-        PlaceMatch match = HomeAddress.match(text, understanding.place(text, directory, context), home);
-        return (match.wide() || !match.named()) && EVERYWHERE.occursIn(text)
+        PlaceReading reading = understanding.place(text, directory, context);
+        // Outdoors, any of several buildings will do, but not those of several compounds.
+        PlaceMatch match =
+                isAmongOtherCompounds(reading) ? HomeAddress.match(reading) : HomeAddress.match(text, reading, home);
+        return (match.wide() || !match.named()) && isEverywhere(text)
                 ? wholeEstate(match, context)
                 : spotAfterIntroduction(text, match).orElse(match);
+    }
+
+    private boolean isAmongOtherCompounds(PlaceReading reading) {
+        return reading.places().size() > 1
+                && reading.places().stream()
+                                .map(directory::compoundOf)
+                                .distinct()
+                                .count()
+                        > 1
+                && reading.places().stream()
+                        .noneMatch(place -> home != null && directory.isWithin(home.place(), place));
     }
 
     /** The writer's address only says in which estate the spot is: 我是3号楼的业主，篮球场的灯坏了. */
@@ -114,7 +128,13 @@ public record MessageReader(
         return places.isEmpty() ? named : new PlaceMatch(places, places.size() == 1, true, true);
     }
 
-    private List<Place> estatesNear(@Nullable Place context) {
+    /** Returns whether a problem is said to be all over the compound. */
+    public static boolean isEverywhere(String text) {
+        return EVERYWHERE.occursIn(text);
+    }
+
+    /** Returns the compound of a place, or else the resident's, or else all that have buildings. */
+    public List<Place> estatesNear(@Nullable Place context) {
         Place near = context != null ? context : home == null ? null : home.place();
         return near != null
                 ? List.of(directory.compoundOf(near))
@@ -122,16 +142,6 @@ public record MessageReader(
                         .map(directory::compoundOf)
                         .distinct()
                         .toList();
-    }
-
-    /** Returns the estate that looks after a spot such as 篮球场: the resident's, or the only one. 万达广场 has none. */
-    public Optional<Place> estateOfSpot(String words) {
-        return Optional.of(words)
-                .filter(spot -> !PlaceWords.spotIn(spot).isEmpty()
-                        && !understanding.place(spot, directory).named())
-                .map(spot -> estatesNear(null))
-                .filter(estates -> estates.size() == 1)
-                .map(estates -> estates.get(0));
     }
 
     /** Returns the floor, room or bay that the words name at a place; empty if they name none. */

@@ -302,7 +302,11 @@ public final class RecoveryScenarios {
         private String disambiguates() {
             DialogSimulator.SimulatedTurn turned = simulator.say("3号楼");
             if (!isAskedAgain()) {
-                return openingMessage(script).filter(HomeAddress::needsNoUnit).isPresent()
+                // A script that registers first leaves the unit to its receipt.
+                return script.registersFirst()
+                                || openingMessage(script)
+                                        .filter(HomeAddress::needsNoUnit)
+                                        .isPresent()
                         ? ""
                         : "half a place was taken for a whole one: " + turned.replies();
             }

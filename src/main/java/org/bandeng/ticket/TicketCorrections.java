@@ -80,7 +80,9 @@ public class TicketCorrections {
                 .flatMap(ticket -> moves(ticket, place) ? shared.releaseFollowers(ticket) : Mono.just(ticket))
                 .flatMap(ticket -> correct(
                         ticket,
-                        (ticket.placeText().isEmpty() ? ticket : ticket.appendToSummary(CORRECTION + placeText))
+                        (placeText.startsWith(ticket.placeText())
+                                        ? ticket
+                                        : ticket.appendToSummary(CORRECTION + placeText))
                                 .withPlace(place, placeText),
                         TicketCommand.of(TicketAction.RELOCATE, Actor.RESIDENT, placeText))));
     }

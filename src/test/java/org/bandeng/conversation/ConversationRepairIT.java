@@ -83,7 +83,7 @@ class ConversationRepairIT {
     @Test
     void aReportKeepsTheBuildingThatTheResidentIntroducedHerselfWith() {
         auntLi.says("我是11号楼的");
-        assertThat(auntLi.says("楼上天天半夜拖椅子")).contains("11号楼的几单元");
+        assertThat(auntLi.says("楼上天天半夜拖椅子")).contains("幸福里11号楼", "是几单元？");
         auntLi.says("3单元");
 
         assertThat(herTickets("place_text")).containsExactly("幸福里11号楼3单元");
@@ -383,7 +383,7 @@ class ConversationRepairIT {
     @Test
     void aWithdrawalByNameLeavesTheOpenReportAlone() {
         auntLi.reports("我家厨房下水堵了 12号楼3单元1805");
-        auntLi.says("另外小区里有盏路灯不亮");
+        auntLi.says("另外别的地方有盏路灯不亮");
 
         assertThat(saysAndConfirms("下水那个不用了 灯还得修", true)).contains("撤回了", "几号楼");
 
@@ -594,10 +594,10 @@ class ConversationRepairIT {
     void aKnownQuestionIsAnsweredInsideAReport() {
         auntLi.says("楼道灯坏了");
 
-        assertThat(auntLi.says("对了居住证怎么办")).contains("居住登记", "单元");
-        auntLi.reports("11号楼3单元");
+        assertThat(auntLi.says("对了居住证怎么办")).contains("居住登记", "登记好了", "还差具体地点");
+        auntLi.says("11号楼3单元");
 
-        assertThat(herTickets("category")).containsExactly("lighting");
+        assertThat(herTickets("category || place_text")).containsExactly("lighting幸福里11号楼3单元");
     }
 
     @Test

@@ -69,13 +69,14 @@ class DangerIT {
     @Test
     void aDoubtfulSignGetsTheNumberAndOneQuestion() {
         assertThat(auntLi.says("楼道里堆满了纸箱没人清，上个月隔壁小区就这么着火的"))
-                .contains("119", "有没有人有危险")
+                .contains("119", "登记好了", "还差具体地点", "有没有人有危险")
                 .containsOnlyOnce("？");
 
-        assertThat(auntLi.says("不是")).contains("什么位置");
-        auntLi.reports("11号楼4单元");
+        auntLi.says("不是");
+        auntLi.says("11号楼4单元");
 
         assertThat(tickets.each("urgent")).containsExactly(false);
+        assertThat(tickets.each("place_text")).containsExactly("幸福里11号楼4单元");
     }
 
     @Test

@@ -28,11 +28,8 @@ class SilentResidentsIT extends TownStories {
     @CsvSource(delimiter = '|', textBlock = """
             我家暖气三天不热了 | 0 | 1
             我家暖气三天不热了 | 14 | 1
-            楼道灯坏了 / 等我看看 | 0 | 1
-            3号楼的楼道灯坏了 | 0 | 1
             转人工 / 楼道灯坏了 | 0 | 1
             楼道灯坏了，另外垃圾桶满了没人收 | 0 | 2
-            跟你们说个事，我腿脚不好，晚上回来楼道里黑乎乎的，灯坏了快一个礼拜了，也没见有人来看看 | 0 | 1
             """)
     void silenceRegistersTheReport(String messages, int hoursAfterMorning, long tickets) {
         clock.goOn(Duration.ofHours(hoursAfterMorning));

@@ -38,21 +38,15 @@ class FirstReportPlaceTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "楼道灯坏了",
-                "我家门口有垃圾没人清",
-                "三楼的灯坏了",
-                "垃圾桶旁边全是垃圾",
-                "我在超市门口，楼道灯坏了",
-                "广场舞太吵了",
-                "安全出口的灯不亮",
-                "一下雨门口就积水",
-                "锦江花园路灯不亮",
-                "4号楼整个楼道的灯都不亮",
-                "4号楼电梯坏了"
-            })
+            strings = {"楼道灯坏了", "我家门口有垃圾没人清", "三楼的灯坏了", "垃圾桶旁边全是垃圾", "我在超市门口，楼道灯坏了", "广场舞太吵了", "安全出口的灯不亮", "一下雨门口就积水"})
     void aPlaceThatNobodyCouldFindIsAskedAbout(String report) {
         assertThat(lastTurn(report).opened()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4号楼整个楼道的灯都不亮, 是几单元？", "4号楼电梯坏了, 是几单元？"})
+    void theReceiptAsksForTheRestOfAPlace(String report, String question) {
+        assertThat(String.join("", lastTurn(report).replies())).contains("登记好了", question);
     }
 
     @ParameterizedTest
@@ -62,7 +56,7 @@ class FirstReportPlaceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"老槐树, 老槐树", "我家门口, 我家门口", "幸福里, 幸福里", "18号楼, 18号楼", "篮球场那边的灯坏了, 篮球场", "不知道, ''"})
+    @CsvSource({"老槐树, 老槐树", "我家门口, 幸福里", "幸福里, 幸福里", "18号楼, 幸福里", "篮球场那边的灯坏了, 篮球场", "不知道, 幸福里"})
     void theFirstAnswerIsEnough(String answer, String place) {
         assertThat(ticket("灯坏了/" + answer).placeText()).isEqualTo(place);
     }
@@ -72,14 +66,13 @@ class FirstReportPlaceTest {
     void aDetailIsKeptButIsNoPlace(String detail) {
         DialogAction.OpenTicket ticket = ticket("楼道灯坏了/" + detail);
 
-        assertThat(ticket.placeText()).isEmpty();
+        assertThat(ticket.placeText()).isEqualTo("幸福里");
         assertThat(ticket.summary()).contains("楼道灯坏了", detail);
     }
 
     @ParameterizedTest
     @CsvSource({
         "2号楼1单元101居民，发现401室的水表漏水, 2号楼1单元401",
-        "我是5栋302的业主，502的空调外机滴水/1单元, 5号楼1单元502",
         "本人是幸福里2号楼1单元101室的住户，今天下班回来的时候，无意中发现401室的水表一直在漏水, 2号楼1单元401",
         "2号楼1单元101居民，发现5号楼2单元的楼道灯坏了, 5号楼2单元",
         "我是3号楼2单元的业主，篮球场的灯坏了, （篮球场）",
@@ -88,6 +81,17 @@ class FirstReportPlaceTest {
     })
     void theFaultsPlaceBeatsTheWriters(String messages, String place) {
         assertThat(ticket(messages).placeText()).isEqualTo("幸福里" + place);
+    }
+
+    @Test
+    void aLateUnitKeepsTheFaultsRoom() {
+        assertThat(String.join("", lastTurn("我是5栋302的业主，502的空调外机滴水/1单元").replies()))
+                .contains("幸福里5号楼1单元502");
+    }
+
+    @Test
+    void anAnswerThatLacksItsBuildingStaysInTheText() {
+        assertThat(ticket("灯坏了/18号楼").summary()).contains("18号楼");
     }
 
     @Test

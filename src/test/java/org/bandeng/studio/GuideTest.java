@@ -54,7 +54,7 @@ class GuideTest {
         Files.writeString(script, Files.readString(script).replace("choose: state", "chose: state"));
 
         assertThat(run("dialogs", "check", script.toString())).isEqualTo(1);
-        assertThat(said()).contains("clothes-rack.yaml:14:5:", "是想写“choose”吗？");
+        assertThat(said()).contains("clothes-rack.yaml:15:5:", "是想写“choose”吗？");
     }
 
     @Test

@@ -161,7 +161,7 @@ class OneSubjectTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"全小区，请尽快解决, 幸福里", "每栋楼都有, 幸福里", "喷水池旁边，请尽快解决, 喷水池旁边", "这个事情已经拖了很久了大家都很生气, ''"})
+    @CsvSource({"全小区，请尽快解决, 幸福里", "每栋楼都有, 幸福里", "喷水池旁边，请尽快解决, 喷水池旁边", "这个事情已经拖了很久了大家都很生气, 幸福里"})
     void aSentenceIsNoPlace(String answer, String place) {
         talk.say("垃圾没人清");
 

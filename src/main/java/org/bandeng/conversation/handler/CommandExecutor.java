@@ -25,6 +25,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
 import org.springframework.stereotype.Component;
@@ -139,13 +140,16 @@ public class CommandExecutor {
         String words = YesNo.of(text).isAnswer() ? "" : text;
         boolean answers = decision.has(DialogCommand.Answer.class);
         boolean again = !(decision instanceof Decision.Confirm confirm) || confirm.again();
-        return limit.afterText(
+        Mono<TurnResult> registered = decision.has(GeneralCommand.Ask.class, GeneralCommand.AnswerQuestions.class)
+                ? limit.afterSideQuestion(result, context)
+                : Mono.empty();
+        return registered.switchIfEmpty(Mono.defer(() -> limit.afterText(
                 result,
                 answers ? words : "",
                 context,
                 (asked, rest) -> asked.kind() == Confirmation.Kind.RESTORE
                         ? inOrder(restoring(asked, situation), TurnResult.silent(rest.before()), rest)
-                        : confirmations.takeSafeAnswer(asked, again ? words : "", rest));
+                        : confirmations.takeSafeAnswer(asked, again ? words : "", rest))));
     }
 
     /** Only an open ticket can take the words that led to the question. */

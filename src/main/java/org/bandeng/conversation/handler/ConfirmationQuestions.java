@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.conversation.NewReport;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.DialogAction;
@@ -48,9 +49,10 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
         return noted.thenReturn(
                 reportAsks
                         ? before
-                        : before.then(TurnResult.of(
-                                question(asked, confirm.again(), situation),
-                                before.after().withConfirmation(asked))));
+                        : NewReport.beforeOtherQuestion(before, situation.texts())
+                                .then(TurnResult.of(
+                                        question(asked, confirm.again(), situation),
+                                        before.after().withConfirmation(asked))));
     }
 
     /** Returns the words that came instead of an answer; empty if they only agree or choose a ticket, or a command has taken them. */

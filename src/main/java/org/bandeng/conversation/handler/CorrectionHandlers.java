@@ -9,10 +9,14 @@ import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
+import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.DialogAction;
+import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.ReplyPart;
+import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.clause.ReportPlace;
 import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.Repair;
 import org.springframework.stereotype.Component;
@@ -61,6 +65,7 @@ public class CorrectionHandlers implements CommandHandlers {
                         new DialogAction.ReplaceCategory(command.ticket().number(), command.script(), command.title()),
                         context)
                 .filter(outcome -> Boolean.parseBoolean(outcome.values().get("changed")))
+                .flatMap(outcome -> locate(command, context).defaultIfEmpty(outcome))
                 .flatMap(outcome -> dialogs.say(
                         context,
                         context.release()
@@ -75,6 +80,17 @@ public class CorrectionHandlers implements CommandHandlers {
                                                 outcome.values().getOrDefault("ticket.due", "")))));
     }
 
+    /** An enquiry has no place, and the report that it has become would reach no repairer without one. */
+    private Mono<Input.Outcome> locate(CorrectionCommand.ReplaceCategory command, MessageContext context) {
+        KnownTicket ticket = command.ticket();
+        return Mono.just(new ReportPlace(context.reader(), command.script(), ticket.words()))
+                .filter(any -> ticket.place().isEmpty())
+                .map(rule -> rule.ofTicket(Answer.NOTHING))
+                .filter(place -> !place.text().isEmpty())
+                .flatMap(place -> actions.execute(
+                        new DialogAction.LocateTicket(ticket.number(), place.value(), place.text()), context));
+    }
+
     private Mono<TurnResult> ask(CorrectionCommand.AskRepair command, MessageContext context) {
         NotificationTexts texts = context.release().notices();
         List<KnownTicket> tickets = command.tickets();
@@ -83,7 +99,8 @@ public class CorrectionHandlers implements CommandHandlers {
                 .collect(Collectors.joining("\n"));
         KnownTicket first = tickets.get(0);
         boolean unplaced = command.repair() == Repair.PLACE
-                && (first.place().isEmpty() || first.isEnquiry(context.release().scripts()));
+                && (KnownPlace.of(context.reader(), first).isVague()
+                        || first.isEnquiry(context.release().scripts()));
         ReplyPart question = texts.part(
                 ReplyPart.Kind.QUESTION,
                 tickets.size() > 1

@@ -11,8 +11,10 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.OpenReport;
 import org.bandeng.dialog.QuestionIds;
 import org.bandeng.dialog.ReplyPart;
+import org.bandeng.dialog.Scripts;
 import org.bandeng.interpreter.Confirmation;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
@@ -49,6 +51,17 @@ public record QuestionLimit(DialogRunner dialogs) {
                     .map(rest::then)
                     .flatMap(next -> ofScript(next, "", context));
         });
+    }
+
+    /** A resident who asks something instead of naming a place gets their ticket with the answer, and is not asked again. */
+    Mono<TurnResult> afterSideQuestion(TurnResult result, MessageContext context) {
+        Scripts scripts = context.release().scripts();
+        String id = askedByScript(result, context);
+        boolean again = id != null
+                && result.after().asked().contains(id)
+                && result.after().confirmation() == null
+                && OpenReport.waitsForPlaceIfNeeded(scripts, result.after().dialogState());
+        return again ? takeSafeAnswer(result, "", context) : Mono.empty();
     }
 
     /** Limits the reply to a picture or the like. People send several in a row, so the question goes on waiting in silence. */

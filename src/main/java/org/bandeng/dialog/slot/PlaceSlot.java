@@ -19,8 +19,9 @@ import org.bandeng.dialog.YesNo;
  * the report is not lost.
  *
  * @param home whether to use the resident's home address if no place is mentioned
+ * @param ifNeeded whether a report waits for it only if it must, and takes the first answer as it is
  */
-public record PlaceSlot(boolean home) implements SlotType {
+public record PlaceSlot(boolean home, boolean ifNeeded) implements SlotType {
 
     /** An emergency and a home address get a second question. The first answer for a report counts as the last. */
     private static final int TRIES = 2;
@@ -110,7 +111,7 @@ public record PlaceSlot(boolean home) implements SlotType {
             return new SlotMatch.Filled(chosen.get().answer(), "选了一个");
         }
         PlaceMatch match = words.analysis().place();
-        if (match.isOne() && (match.complete() || moment.tries() > 0)) {
+        if (match.isOne() && (match.complete() || moment.tries() > 0 || (ifNeeded && !match.wide()))) {
             return new SlotMatch.Filled(match.one().answer(), "“" + words.text() + "”");
         }
         if (match.isOne()) {
@@ -217,6 +218,8 @@ public record PlaceSlot(boolean home) implements SlotType {
     @Override
     public Optional<Answer> extractMentioned(Input.Words words) {
         PlaceMatch match = words.analysis().place();
-        return match.isClear() ? Optional.of(match.one().answer()) : Optional.empty();
+        return match.isClear()
+                ? Optional.of(match.one().answer())
+                : Optional.of(Answer.NOTHING).filter(none -> match.equals(PlaceMatch.NOT_NEEDED));
     }
 }

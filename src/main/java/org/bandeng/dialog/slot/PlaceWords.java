@@ -1,6 +1,7 @@
 package org.bandeng.dialog.slot;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.TextPattern;
@@ -38,6 +39,11 @@ public final class PlaceWords {
     private static final TextPattern STATEMENT =
             TextPattern.compile("[了吗?？][啊呀]?$|不[敢能了好行]|没法|怎么|[很太挺]|[你您]们|尽快|[漏渗流滴扔传弄][下过]?来?的$");
 
+    private static final TextPattern LOCATION = TextPattern.compile(BESIDE + "$");
+
+    /** A longer answer goes on with the story, even if a clause ends like a place: 该房屋原是一层平房. */
+    private static final int LONGEST_ANSWER = 30;
+
     private PlaceWords() {}
 
     /** Returns the first spot that a worker can find without a building: 小区大门外. Empty if the report begins inside one. */
@@ -65,10 +71,12 @@ public final class PlaceWords {
     /** Returns an answer in which each clause that goes on with the story is cut down to its spot, if it has one. */
     public static String withoutStory(String answer) {
         List<String> clauses = Clauses.punctuated(answer);
-        return clauses.stream().noneMatch(PlaceWords::isStory)
+        Predicate<String> story =
+                clause -> isStory(clause) || (answer.length() > LONGEST_ANSWER && !LOCATION.occursIn(clause));
+        return clauses.stream().noneMatch(story)
                 ? answer
                 : clauses.stream()
-                        .map(clause -> isStory(clause) ? spotIn(clause) : clause)
+                        .map(clause -> story.test(clause) ? spotIn(clause) : clause)
                         .filter(clause ->
                                 PlaceSlot.isSomewhere(clause) || !spotIn(clause).isEmpty())
                         .collect(Collectors.joining("，"));

@@ -16,6 +16,7 @@ import org.bandeng.dialog.Template;
 import org.bandeng.dialog.ValueType;
 import org.bandeng.dialog.Variable;
 import org.bandeng.dialog.slot.ChoiceSlot;
+import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.dialog.slot.SlotType;
 import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.YamlMap;
@@ -121,7 +122,10 @@ final class ScriptScope {
     /** Declares a slot. Two branches may ask for the same slot, but only with the same type. */
     void declareSlot(YamlMap map, String slot, SlotType slotType) {
         SlotType before = kinds.put(slot, slotType);
-        if (before != null && !before.equals(slotType)) {
+        // One branch may hear a place that another asks for if needed.
+        boolean samePlace =
+                before instanceof PlaceSlot one && slotType instanceof PlaceSlot other && one.home() == other.home();
+        if (before != null && !before.equals(slotType) && !samePlace) {
             map.problemAt(
                     map.firstKey(),
                     "\"%s\" is asked for before, for another kind of answer; choose another name".formatted(slot));

@@ -1,5 +1,6 @@
 package org.bandeng.dialog.yaml;
 
+import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.dialog.slot.SlotType;
 import org.bandeng.yaml.YamlMap;
 
@@ -15,12 +16,12 @@ final class SlotTypeReader {
         allowOnlyForType(map, accept, "number", "min", "max", "unit");
         allowOnlyForType(map, accept, "text", "sentence");
         allowOnlyForType(map, accept, "time", "when");
-        allowOnlyForType(map, accept, "place", "home");
+        allowOnlyForType(map, accept, "place", "home", "if needed");
         return switch (accept) {
             case "text" -> SlotType.text(map.flag("sentence"));
             case "number" -> number(map);
             case "time" -> SlotType.time(map.optionalText("when").orElse("any"));
-            case "place" -> SlotType.place(!map.has("home") || map.flag("home"));
+            case "place" -> new PlaceSlot(!map.has("home") || map.flag("home"), map.flag("if needed"));
             default -> SlotType.plain(accept);
         };
     }

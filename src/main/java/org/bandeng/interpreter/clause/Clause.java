@@ -46,7 +46,7 @@ public record Clause(
         Situation situation, Message message, String text, String letters, Cues cues, boolean statesFault) {
 
     /** In the labelled conversations, nearly all second reports without a cue or a place have at most so many letters. */
-    private static final int SHORT = 18;
+    static final int SHORT = 18;
 
     private static final int CHAT = 28;
 

@@ -34,6 +34,7 @@ public enum Cue implements Coded {
     PERSISTS("还是", "还不", "还没", "还在", "仍然", "依然"),
     NOT_YET("没"),
     ASKING("问"),
+    URGING("催"),
     COMPLAINT("投诉", "举报"),
     OTHERWISE("再不", "不然", "否则", "就投诉", "就去投诉"),
     LANDING("梯口"),

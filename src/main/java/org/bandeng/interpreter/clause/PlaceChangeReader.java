@@ -3,6 +3,7 @@ package org.bandeng.interpreter.clause;
 import static org.bandeng.chinese.ChineseNumerals.NUMBER;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -10,6 +11,7 @@ import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Denials;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.NeighbourComplaint;
@@ -81,8 +83,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
 
     Optional<PlaceChange> read(String text) {
         boolean mistake = ownsMistake(text);
-        if (NO_ADDRESS.matcher(text).matches()
-                || (!mistake && CONTRAST.matcher(text).find())) {
+        if (isNoAddress(text) || (!mistake && CONTRAST.matcher(text).find())) {
             return Optional.empty();
         }
         List<String> clauses = Clauses.of(LEADING_BLANK.replaceAll(QUOTED.replaceAll(text, "，"), ""));
@@ -92,24 +93,33 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
                 lives.or(clause -> lives.test(text) && !mistake && clause.matches(".*[0-9]{3}.*"));
         Predicate<String> aside =
                 ELSEWHERE.asPredicate().or(CONTRAST.asPredicate()).or(MAKESHIFT.asPredicate());
-        boolean ownFlat = isInFlat() || isAtHome() || (mistake && KnownPlace.isIndoors(known.place()));
+        boolean ownFlat =
+                isInFlat() || isAtHome() || lacksBuilding() || (mistake && KnownPlace.isIndoors(known.place()));
         return among(clauses, aside.or(ownAddress).or(IS_THERE.asPredicate()), text, mistake)
                 .or(() -> ownFlat
                         ? ofOwnFlat(clauses, aside.or(IS_THERE.asPredicate()), text, mistake)
                         : Optional.empty())
                 .or(() -> among(clauses, aside.or(ownAddress), text, false)
-                        .filter(change -> KnownPlace.isIndoors(known.place()) || known.place() == null)
+                        .filter(change -> KnownPlace.isIndoors(known.place()) || isUnplaced())
                         .filter(change -> change.alone() || mistake))
                 .or(() -> firstSpot(text));
+    }
+
+    /** A bare number answers a receipt that has asked for the unit. */
+    private boolean isNoAddress(String text) {
+        boolean unit = known.lacksUnit() && !text.contains("个") && AnswerPatterns.ordinal(text) > 0;
+        return !unit && NO_ADDRESS.matcher(text).matches();
     }
 
     /** A late answer to the question for the place counts even if the directory lacks it. */
     private Optional<PlaceChange> firstSpot(String text) {
         return Optional.of(text)
-                .filter(any -> known.name().isEmpty() && !script.equals("emergency") && !namesPlace(text))
+                .filter(any -> known.isVague() && !script.equals("emergency") && !namesPlace(text))
                 .map(PlaceWords::spotIn)
                 .filter(spot -> !spot.isEmpty())
-                .map(spot -> new PlaceMatch(List.of(new Candidate("", spot)), true, true))
+                .map(spot -> known.place() == null
+                        ? new PlaceMatch(List.of(new Candidate("", spot)), true, true)
+                        : MessageReader.only(known.place(), "（" + spot + "）"))
                 .filter(place -> saysOnlyWhere(text, place))
                 .map(place -> new PlaceChange(PlaceChange.Kind.REFINES, place, text, true, PlaceMatch.NOWHERE));
     }
@@ -121,7 +131,8 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
             Place flat = known.reader().placeWithId(change.place().one().value());
             PlaceMatch place = isAboutNeighbour() && flat != null ? MessageReader.only(flat, "") : change.place();
             PlaceMatch home = isAtHome() && KnownPlace.isIndoors(flat) ? change.place() : PlaceMatch.NOWHERE;
-            PlaceChange.Kind kind = isInFlat() || isAtHome() ? change.kind() : PlaceChange.Kind.DIFFERS;
+            PlaceChange.Kind kind =
+                    isInFlat() || isAtHome() || lacksBuilding() ? change.kind() : PlaceChange.Kind.DIFFERS;
             return Optional.of(new PlaceChange(kind, place, change.words(), change.alone(), home))
                     .filter(any -> known.isChangedBy(place));
         });
@@ -147,11 +158,48 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
     }
 
     private Optional<PlaceChange> change(String words, String naming, String text, boolean mistake) {
-        PlaceMatch place = known.correctedBy(words);
+        PlaceMatch place = completed(known.correctedBy(words), words);
         boolean plain = saysOnlyWhere(naming, place);
+        if (!mistake && saysOnlyWhere(text, place) && isPartOfGarage(place)) {
+            PlaceMatch part =
+                    MessageReader.only(Objects.requireNonNull(known.place()), "（" + known.nameOf(place) + "）");
+            return Optional.of(new PlaceChange(PlaceChange.Kind.REFINES, part, words, true, PlaceMatch.NOWHERE));
+        }
         return kindOf(place, naming, plain, mistake)
                 .map(kind ->
                         new PlaceChange(kind, place, words, saysOnlyWhere(text, place), homeIn(text, place, mistake)));
+    }
+
+    /** The receipt has asked where it is, so an address in any wording is the answer. */
+    private boolean isAwaited() {
+        return known.isVague()
+                && !script.equals("emergency")
+                && new ReportPlace(known.reader(), script, report).lacksPart(known);
+    }
+
+    /** A garage lies under many buildings, so an address by itself says which part of it is meant. */
+    private boolean isPartOfGarage(PlaceMatch place) {
+        return known.place() != null
+                && known.name().matches(".*(?:车库|地库)")
+                && KnownPlace.isIndoors(known.reader().placeWithId(place.one().value()));
+    }
+
+    /** A report may have named its unit, floor or room before its building was known. */
+    private PlaceMatch completed(PlaceMatch place, String words) {
+        Place named = place.isOne() ? known.reader().placeWithId(place.one().value()) : null;
+        if (named == null || !(known.isVague() || known.lacksUnit())) {
+            return place;
+        }
+        // Asked for an address, people in a dispute give their own, and staff must not be sent to that door.
+        HomeAddress home = known.reader().home();
+        boolean ownRoom = isAboutNeighbour()
+                && KnownPlace.isIndoors(named)
+                && !NeighbourComplaint.pointsAtNeighbour(words)
+                && (script.equals("neighbour-dispute")
+                        || (home != null && home.name().equals(place.one().name())));
+        return ownRoom
+                ? MessageReader.only(named, "")
+                : new PartialAddress(known.reader(), script, report, "").addedTo(place, words);
     }
 
     private Optional<PlaceChange.Kind> kindOf(PlaceMatch place, String naming, boolean plain, boolean mistake) {
@@ -168,7 +216,7 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
 
     private Optional<PlaceChange.Kind> byComparison(PlaceMatch place, String naming, boolean plain, boolean mistake) {
         Place other = known.reader().placeWithId(place.one().value());
-        if (!plain && !mistake && !saysWhere(naming)) {
+        if (!plain && !mistake && !saysWhere(naming) && !isAwaited()) {
             return Optional.empty();
         }
         return known.isRefinedBy(place)
@@ -233,15 +281,19 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
 
     private boolean isInFlat() {
         return !isAboutNeighbour()
-                && (known.place() == null || KnownPlace.isIndoors(known.place()))
+                && (isUnplaced() || KnownPlace.isIndoors(known.place()))
                 && (AT_HOME.occursIn(report) || known.name().matches(".*[0-9]{3}\\D?") || lacksBuilding());
     }
 
     /** 我住3号楼 is then the late answer to the question for the place. */
     private boolean lacksBuilding() {
-        return known.place() == null
+        return isUnplaced()
                 && !script.equals("emergency")
-                && PlaceWords.fitAnyBuilding(known.name().isEmpty() ? report : known.name());
+                && PlaceWords.fitAnyBuilding(known.isVague() ? report : known.name());
+    }
+
+    private boolean isUnplaced() {
+        return known.place() == null || known.isVague();
     }
 
     /** Returns whether the known place was taken from the stored home. */

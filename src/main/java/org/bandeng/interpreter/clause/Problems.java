@@ -6,7 +6,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.chinese.Clauses;
 import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Subjects;
+import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause.Problem;
+import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.learned.Labeller;
+import org.bandeng.interpreter.learned.TurnSituation;
 
 /** Finds the problems in words that may name several. */
 public final class Problems {
@@ -27,6 +33,24 @@ public final class Problems {
     /** Returns whether nothing in the words points to a category. */
     public static boolean isUnlike(Clause words, String script) {
         return words.possibleCategories().noneMatch(possible -> possible.name().equals(script));
+    }
+
+    /** Returns whether both name the same of a script's subjects. */
+    public static boolean shareSubject(Clause first, Clause second, Script script) {
+        Subjects subjects = script.head().subjects();
+        return first.namesSubject(script)
+                && second.namesSubject(script)
+                && !Subjects.differ(subjects.namedIn(first.letters()), subjects.namedIn(second.letters()));
+    }
+
+    /** Returns whether the words would hardly be read as several reports, if they came as one message. */
+    public static boolean areOne(Clause words) {
+        double several = words.readAlone(TurnSituation.NONE).stream()
+                .filter(reading ->
+                        reading.labels().stream().filter(Label::isReport).count() > 1)
+                .mapToDouble(Labeller.Reading::probability)
+                .sum();
+        return several < Thresholds.MAYBE_REPORT && pairIn(words).isEmpty();
     }
 
     public static List<Problem> concreteIn(Clause words) {

@@ -50,6 +50,12 @@ public record Label(
         return verb == Verb.UNCLEAR && kind.equals("aside");
     }
 
+    /** Returns whether the words only address the reader or say who is writing. */
+    @JsonIgnore
+    public boolean isSalutation() {
+        return verb == Verb.UNCLEAR && kind.equals("salutation");
+    }
+
     /** Returns whether it is a greeting, thanks or other talk that wants nothing done. */
     @JsonIgnore
     public boolean isSmallTalk() {

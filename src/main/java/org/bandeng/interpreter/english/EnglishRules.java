@@ -121,7 +121,7 @@ public final class EnglishRules {
             Input.Words words =
                     (together.isPresent() || earlier.filter(this::isOfCategory).isPresent())
                                     && !said.place().named()
-                            ? earlier.orElseThrow().locate(words())
+                            ? KnownPlace.locate(message.reader(), earlier.orElseThrow(), words())
                             : report(true);
             if (together.isPresent() && said.hazard().isEmpty()) {
                 // Staff and the later advice need both messages, because neither tells the danger alone.

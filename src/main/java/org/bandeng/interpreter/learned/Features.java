@@ -15,6 +15,7 @@ import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.TimeMatch;
 import org.bandeng.dialog.slot.SlotMatch;
+import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
@@ -298,9 +299,10 @@ final class Features {
         return situation.isScript(ticket.script(), script -> script.hasKeywordIn(part.text()));
     }
 
-    private static String placeRelation(Part part, KnownTicket ticket) {
-        if (!part.place().named() || ticket.place().isEmpty()) {
-            return "named" + part.place().named() + ticket.place().isEmpty();
+    private String placeRelation(Part part, KnownTicket ticket) {
+        boolean vague = KnownPlace.of(message.reader(), ticket).isVague();
+        if (!part.place().named() || vague) {
+            return "named" + part.place().named() + vague;
         }
         boolean same = part.place().places().stream()
                 .anyMatch(place -> ticket.isWithin(place.name()) || place.name().startsWith(ticket.place()));

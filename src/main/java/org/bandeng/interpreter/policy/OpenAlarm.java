@@ -3,6 +3,7 @@ package org.bandeng.interpreter.policy;
 import java.util.ArrayList;
 import java.util.List;
 import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
@@ -205,7 +206,7 @@ final class OpenAlarm {
         boolean hurry = decision.has(FollowUpCommand.Urge.class, FollowUpCommand.Complain.class);
         EmergencyBuilder builder = new EmergencyBuilder(situation, message);
         EmergencyCommand.UpdateEmergency update = builder.update(emergency, hurry ? "hurry" : "", false);
-        boolean unplaced = alarm.place().isEmpty()
+        boolean unplaced = KnownPlace.of(message.reader(), alarm).isVague()
                 && !situation.isAskedBy("emergency")
                 && !decision.has(FollowUpCommand.Relocate.class);
         return unplaced ? builder.at(update, message.text()) : update;

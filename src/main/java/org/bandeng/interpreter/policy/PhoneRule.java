@@ -74,9 +74,17 @@ record PhoneRule(Turn turn, Situation situation, Decision decision, CallbackNumb
         all.removeIf(command -> alone ? !mustRun(command) : !saysMore(command));
         boolean asks = decision instanceof Decision.Confirm && !alone;
         // Any other command passes the words on by itself.
-        all.add(contact(
-                number, all.isEmpty() && !asks ? ticket.map(KnownTicket::number).orElse("") : ""));
+        all.add(
+                comesFirst() ? 0 : all.size(),
+                contact(
+                        number,
+                        all.isEmpty() && !asks ? ticket.map(KnownTicket::number).orElse("") : ""));
         return asks ? decision.withCommands(all) : new Decision.Execute(all);
+    }
+
+    /** The number is stored before a report, whose receipt would otherwise ask for it. */
+    private boolean comesFirst() {
+        return decision.has(DialogCommand.class) && !decision.has(EmergencyCommand.class);
     }
 
     private Command contact(Answer number, String noteOn) {

@@ -11,11 +11,13 @@ import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Confirmation.Kind;
 import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.Likeness;
 import org.bandeng.interpreter.clause.PlaceChange;
+import org.bandeng.interpreter.clause.ReportPlace;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand.UpdateEmergency;
@@ -129,7 +131,7 @@ record PlaceRule(Turn turn, Situation situation, Clause said, Decision decision)
             return false;
         }
         if (turn.startsReport()) {
-            return !move.change.alone() || said.statesFault();
+            return (!move.change.alone() || said.statesFault()) && !tellsAgain(move);
         }
         return !move.change.alone()
                 && (decision.has(GeneralCommand.Ask.class)
@@ -137,6 +139,18 @@ record PlaceRule(Turn turn, Situation situation, Clause said, Decision decision)
                                 && turn.reports().problemIn(said.words()).orElse(null)
                                         instanceof DialogCommand.Start start
                                 && !start.script().equals(move.ticket.script())));
+    }
+
+    /** People answer the receipt's question with the whole report: 楼道灯坏了, and then 5号楼2单元楼道灯坏了. */
+    private boolean tellsAgain(Move move) {
+        KnownTicket ticket = move.ticket;
+        MessageReader reader = turn.message().reader();
+        return move.change.kind() == PlaceChange.Kind.REFINES
+                && !said.announcesMatter()
+                && decision.each(DialogCommand.Start.class)
+                        .allMatch(start -> start.script().equals(ticket.script()))
+                && new ReportPlace(reader, ticket.script(), ticket.words()).lacksPart(KnownPlace.of(reader, ticket))
+                && situation.isScript(ticket.script(), new Likeness(said, ticket)::isSameThing);
     }
 
     private boolean isCertain(Move move) {
@@ -194,7 +208,8 @@ record PlaceRule(Turn turn, Situation situation, Clause said, Decision decision)
     private Decision askInsteadOfMoving() {
         return decision.each(FollowUpCommand.Relocate.class)
                 .filter(relocate -> decision instanceof Decision.Execute
-                        && !relocate.ticket().place().isEmpty())
+                        && !KnownPlace.of(turn.message().reader(), relocate.ticket())
+                                .isVague())
                 .filter(relocate -> said.read(relocate.words())
                         .placeChange(relocate.ticket())
                         .filter(change -> change.kind() != PlaceChange.Kind.ALSO)

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -28,6 +30,8 @@ record ReadingRules(Turn turn, Readings readings) {
         GeneralCommand.MessageToStaff.class,
         GeneralCommand.Feature.class
     };
+
+    private static final double MAYBE_ENQUIRY = 0.2;
 
     ReadingRules(Turn turn) {
         this(turn, turn.readings());
@@ -84,11 +88,20 @@ record ReadingRules(Turn turn, Readings readings) {
         if (turn.decision().all(command -> command.is(HIDING)) && readings.ofReport() >= Thresholds.MAYBE_REPORT) {
             return turn.reading(readings.preferring(readings.labelled(Label::isReport)));
         }
-        if (statesGrievance()) {
+        // A question that may be for the office is worth an enquiry.
+        Readings asking = readings.labelled(label -> label.verb() == Verb.ASK);
+        if (turn.isAside() && turn.subject() == null && turn.said().isQuestion() && asking.total() >= MAYBE_ENQUIRY) {
+            return turn.reading(readings.preferring(asking));
+        }
+        boolean outage = statesOutage();
+        if (outage || statesGrievance()) {
             return turn.reading(new Readings(new CommandBuilder(turn.situation(), turn.message())
                             .build(
                                     List.of(new Label(
-                                            Verb.START, "", "", turn.said().text())),
+                                            Verb.START,
+                                            outage ? "outage" : "",
+                                            "",
+                                            turn.said().text())),
                                     Math.max(
                                             Thresholds.MAYBE_REPORT,
                                             new Sentences(turn.said()).first().probability(Label::isReport)))
@@ -110,9 +123,24 @@ record ReadingRules(Turn turn, Readings readings) {
                                 GeneralCommand.Ask.class,
                                 GeneralCommand.Complain.class,
                                 GeneralCommand.Unclear.class,
+                                GeneralCommand.SetHome.class,
                                 GeneralCommand.ListTickets.class))
                 && !turn.isInStory()
-                && (sentences.opening().isPresent() || sentences.isLetter());
+                && (sentences.opening().isPresent()
+                        || sentences.isLetter()
+                        || (readings.shareOf(Label::isSalutation) >= Thresholds.MAYBE_REPORT
+                                && sentences.goBeyondSalutation()));
+    }
+
+    /** 整个小区停水了，不知道为啥 asks something too, but has said first that the water is off. */
+    private boolean statesOutage() {
+        Clause first = turn.said().first();
+        return turn.decision().only() instanceof GeneralCommand.Ask
+                && readings.shareOf(Label::isOutage) >= Thresholds.LIKELY
+                && turn.said().parts().size() > 1
+                && first.statesFault()
+                && !first.isQuestion()
+                && first.isSureReport();
     }
 
     /** Marks a report for today if that is likely enough. A story is judged by its first sentence, as it is when it comes in pieces. */
@@ -124,10 +152,12 @@ record ReadingRules(Turn turn, Readings readings) {
         }
         Predicate<Label> today = label -> label.isReport() && (label.kind().equals("today") || label.isOutage());
         double whole = readings.labelled(today).total();
+        // A story about fees, a monopoly or the like has nothing to repair today, however one of its clauses sounds.
+        double needed = turn.starts(start, Script::isConcrete) ? Thresholds.MAYBE_TODAY : Thresholds.TO_ACT;
         boolean pressing = new Sentences(turn.said())
                 .opening()
                 .map(first -> whole >= Thresholds.IN_STORY
-                        || first.probability(today) >= Thresholds.MAYBE_TODAY * first.probability(Label::isReport))
+                        || first.probability(today) >= needed * first.probability(Label::isReport))
                 .orElse(start.request().today() || whole > Thresholds.MAYBE_TODAY * readings.ofReport());
         return Decision.of(new DialogCommand.Start(start.request().forToday(pressing), start.replaces()));
     }

@@ -142,10 +142,51 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
     private Stream<Input.Words> split(Input.Words request) {
         List<Problem> pair = Problems.pairIn(said.read(request));
         if (pair.isEmpty()) {
-            return Stream.of(request);
+            return withLaterFault(request);
         }
         Input.Words first = part(pair.get(0), request);
         return Stream.concat(Stream.of(first), split(part(pair.get(1), first)));
+    }
+
+    /** A letter may name a fault only at its end. That gets the ticket, or a second one if the letter has a matter of another kind. */
+    private Stream<Input.Words> withLaterFault(Input.Words letter) {
+        Clause all = said.read(letter);
+        Sentences sentences = new Sentences(all);
+        // Praise sends nobody, so a fault after it needs no address to count.
+        boolean praises = sentences.areSeveral()
+                && !sentences.first().statesFault()
+                && sentences
+                        .first()
+                        .possibleCategories()
+                        .anyMatch(script -> script.opensTicket() && !script.asksForPlace());
+        Problem fault = sentences
+                .laterFault(each -> praises || isAtAddress(each))
+                .filter(later -> praises || later.clause().namesThing(later.script()))
+                .orElse(null);
+        if (fault == null) {
+            return Stream.of(letter);
+        }
+        return praises ? Stream.of(part(fault, letter).withText(letter.text())) : besideMatter(fault, letter);
+    }
+
+    private static boolean isAtAddress(Clause sentence) {
+        return sentence.hasAddress()
+                && sentence.place().isOne()
+                && !sentence.place().wide();
+    }
+
+    private Stream<Input.Words> besideMatter(Problem fault, Input.Words letter) {
+        Clause all = said.read(letter);
+        Clause rest = all.without(fault.clause().text());
+        String category = turn.reports().category(rest.text());
+        if (!Problems.isUnlike(fault.clause(), category) || rest.namesKeyword(fault.script())) {
+            return Stream.of(letter);
+        }
+        boolean ownMatter = new Sentences(rest)
+                .all().stream().anyMatch(each -> each.isSureReport() && !Problems.isUnlike(each, category));
+        return ownMatter
+                ? Stream.of(rest.words().forScript(category), part(fault, rest.words()))
+                : Stream.of(part(fault, letter).withText(letter.text()));
     }
 
     private static Input.Words part(Problem problem, Input.Words whole) {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
@@ -51,7 +52,8 @@ record SeveralTickets(Turn turn, Situation situation, Clause said, Decision deci
         Comparator<KnownTicket> staying = Comparator.comparing(
                         (KnownTicket ticket) -> ticket.status() != KnownTicket.Status.ACCEPTED)
                 .thenComparing(ticket -> !turn.isConcrete(ticket))
-                .thenComparing(ticket -> ticket.place().isEmpty())
+                .thenComparing(
+                        ticket -> KnownPlace.of(turn.message().reader(), ticket).isVague())
                 .thenComparing(KnownTicket.OLDEST_FIRST);
         return Optional.of(recent.stream()
                         .filter(one -> recent.size() == 2

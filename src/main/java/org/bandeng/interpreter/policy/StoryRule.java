@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -91,20 +91,24 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
         List<String> pieces = new ArrayList<>(List.of(ticket.words()));
         pieces.addAll(turn.situation().storyOf(ticket));
         boolean voted = turn.reports().category(pieces).equals(ticket.script())
-                && said.isReport()
+                && (said.isReport() || !said.isShort())
                 && !said.read(ticket.words()).isTaught();
-        boolean grievance = ticket.isEnquiry(turn.situation().scripts())
-                && !said.isQuestion()
-                && !said.isShort()
-                && said.isSureReport()
-                && said.problem()
-                        .filter(problem -> problem.isConcrete() && !problem.isOf(ticket))
-                        .isPresent();
         pieces.add(said.text());
+        boolean grievance = ticket.isEnquiry(turn.situation().scripts()) && isReport(pieces);
         return Optional.of(turn.reports().category(pieces))
                 .filter(category -> (voted || grievance) && !category.equals(ticket.script()))
                 .flatMap(turn.situation().scripts()::named)
-                .filter(Script::isConcrete)
+                .filter(script -> !script.answersQuestions() && (script.isConcrete() || grievance))
+                .filter(script -> !said.isShort() || said.statesFault() || said.namesThing(script))
                 .map(script -> new CorrectionCommand.ReplaceCategory(ticket, script.name(), script.title()));
+    }
+
+    /** A story may begin with a question. It is a report once its joined text would be one. */
+    private boolean isReport(List<String> pieces) {
+        Clause story = said.read(turn.reports().textOf(pieces));
+        return !said.isShort()
+                && (story.mayBeReport()
+                        || (!said.isQuestion() && said.isSureReport())
+                        || new Sentences(story).isLetter());
     }
 }

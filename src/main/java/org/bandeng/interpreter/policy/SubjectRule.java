@@ -15,6 +15,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.NewMatter;
 import org.bandeng.interpreter.clause.Problems;
 import org.bandeng.interpreter.command.Command;
@@ -49,12 +50,14 @@ record SubjectRule(
 
     Decision apply() {
         Decision guessed = turn.decision();
-        // After the question what the matter is, the next words are it.
-        boolean vague = subject instanceof Subject.OfReport report
-                && (report.asked().vague()
-                        || situation.askingScript().filter(Script::isFallback).isPresent());
-        if (subject == null || subject instanceof Subject.OfFeature || vague || isChosenCommand()) {
+        if (subject == null || subject instanceof Subject.OfFeature || isChosenCommand()) {
             return guessed;
+        }
+        // After the question what the matter is, the next words are it.
+        if (asksWhatItIs()) {
+            return guessed.only() instanceof FollowUpCommand.Comment && said.isReport()
+                    ? guessed.withCommands(List.of(turn.reports().report(said.words())))
+                    : guessed;
         }
         // Before any answer, a bare 打错了 can only mean the report itself.
         if (subject instanceof Subject.OfReport
@@ -68,6 +71,12 @@ record SubjectRule(
         return kept.commands().size() > 1 && !asks(guessed) && !kept.equals(guessed) && kept.all(SubjectRule::adds)
                 ? guessed.withCommands(List.of(asks(kept) ? question(said.words()) : note(said.words())))
                 : kept;
+    }
+
+    private boolean asksWhatItIs() {
+        return subject instanceof Subject.OfReport report
+                && (report.asked().vague()
+                        || situation.askingScript().filter(Script::isFallback).isPresent());
     }
 
     /** A language model has seen the story, so only its aside is left to this rule. */
@@ -129,15 +138,33 @@ record SubjectRule(
             return (answers && !place.isEmpty() && place.equals(NewMatter.placeIn(request)))
                     || !evidence.leaves(new NewMatter.Earlier(asked.script(), asked.opening(), place, report.ours()));
         }
-        KnownTicket ticket = about().ticket();
+        return staysWith(about().ticket(), evidence);
+    }
+
+    private boolean staysWith(KnownTicket ticket, NewMatter evidence) {
+        double probability = evidence.probability();
+        String category = evidence.report().script();
         // Nobody comes for a note on a finished job, and an enquiry sends nobody.
         boolean unattended = !ticket.isOpen() || ticket.isEnquiry(situation.scripts());
         return !(unattended
                         && probability >= Thresholds.SURE
-                        && !ticket.script().equals(request.script()))
+                        && !ticket.script().equals(category))
                 && !(ticket.isFinished() && probability >= Thresholds.LIKELY)
-                && !evidence.leaves(
-                        new NewMatter.Earlier(ticket.script(), ticket.words(), ticket.place(), about().ours()));
+                && (!evidence.leaves(
+                                new NewMatter.Earlier(ticket.script(), ticket.words(), ticket.place(), about().ours()))
+                        || isPartOfSameFault(evidence.words(), category, ticket));
+    }
+
+    /** 也 also adds a part of the same thing: 防火门关不上, then 闭门器也掉了. The pieces count as their joined text would. */
+    private boolean isPartOfSameFault(Clause words, String category, KnownTicket ticket) {
+        Clause report = said.read(ticket.words());
+        return isOwnOpenTalk()
+                && ticket.status() == KnownTicket.Status.DISPATCHED
+                && words.has(Cue.TOO)
+                && !words.announcesMatter()
+                && !words.hasAddress()
+                && situation.isScript(category, script -> Problems.shareSubject(report, words, script))
+                && Problems.areOne(report.and(words));
     }
 
     /** The FAQ's script answers without an enquiry, and lets the next question go on with this one. */

@@ -61,7 +61,7 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
 
     private Stream<Match> named(Command command) {
         if (command instanceof DialogCommand.Start start && turn.startsReport(start)) {
-            return start.requests().stream().flatMap(words -> listed(said.read(words)).stream());
+            return start.requests().stream().flatMap(words -> listed(words).stream());
         }
         if (command instanceof FollowUpCommand.RaisePriority raise) {
             return newsOf(raise.ticket())
@@ -105,18 +105,37 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
     }
 
     private Input.Words marked(Input.Words words) {
-        return !words.today() && listed(said.read(words)).isPresent() ? words.forToday(true) : words;
+        return !words.today() && listed(words).isPresent() ? words.forToday(true) : words;
     }
 
     /** A story is read sentence by sentence, as it is when it comes in pieces. */
-    private Optional<Match> listed(Clause report) {
+    private Optional<Match> listed(Input.Words words) {
+        Clause report = said.read(words);
         Sentences sentences = new Sentences(report);
         return (sentences.isLetter() ? Optional.of(sentences.first()) : sentences.opening())
                 .map(first -> sentences.all().stream()
                         .limit(MAX_SENTENCES)
-                        .flatMap(each -> news(each.equals(first) ? "" : first.text(), each).stream())
+                        .flatMap(each -> news(each.equals(first) ? "" : first.text(), each)
+                                .filter(match -> each.equals(first)
+                                        ? match.isSure() || !isGeneral(words.script())
+                                        : counts(each, match, words.script()))
+                                .stream())
                         .findFirst())
                 .orElseGet(report::today);
+    }
+
+    /**
+     * The main problem decides. A later sentence about something else only adds weight to it, unless it plainly reports a listed fault
+     * in a few words.
+     */
+    private boolean counts(Clause sentence, Match match, String category) {
+        return category.isEmpty()
+                || !(isGeneral(category) || Problems.isUnlike(sentence, category))
+                || (match.isSure() && isClearReport(sentence, match) && !sentence.isPastOrSupposed());
+    }
+
+    private boolean isGeneral(String category) {
+        return situation.isScript(category, script -> !script.isConcrete());
     }
 
     /** Returns the row that a command newly names for the report that is being taken. */
@@ -165,6 +184,7 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
         return words.isRefusal()
                 ? Optional.empty()
                 : news(ticket.words(), words)
+                        .filter(match -> words.isChat() || !turn.isInStory() || counts(words, match, ticket.script()))
                         .filter(any -> words.statesFault()
                                 || words.probability(label -> label.isSmallTalk() || label.isAside())
                                         < Thresholds.SMALL_TALK);

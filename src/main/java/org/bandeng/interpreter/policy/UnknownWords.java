@@ -64,7 +64,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
             return decision;
         }
         // What may be a report still gets the question what has happened.
-        return with(passOn(), Stream.of(only).filter(any -> isLikely(Thresholds.MAYBE_REPORT)));
+        return with(passOn(), Stream.of(only).filter(any -> isLikely(Thresholds.MAYBE_REPORT) || said.statesFault()));
     }
 
     /** A standard answer would end the matter, although the words may only resemble its question: 东西又坏了. */

@@ -51,6 +51,9 @@ record UnsureWords(Turn turn, Decision decision) {
     private boolean mayBeCommand() {
         return turn.readings().best().stream()
                 .flatMap(best -> best.labels().stream())
+                // Before anybody could act, a doubtful urging is the plea that closes a story.
+                .filter(label -> label.verb() != Verb.URGE
+                        || new StoryRule(turn).ticket().isEmpty())
                 .anyMatch(label -> label.isAside() || label.kind().equals("chat") || !TELLING.contains(label.verb()));
     }
 

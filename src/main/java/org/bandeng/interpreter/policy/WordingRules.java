@@ -10,6 +10,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.JobNumber;
 import org.bandeng.interpreter.clause.QuestionReader;
 import org.bandeng.interpreter.command.Command;
@@ -18,10 +19,12 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Repair;
 import org.bandeng.interpreter.command.ToResident;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.ScheduleBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** The rules for messages that look like a report or an enquiry, and are something else. */
 record WordingRules(Turn turn, Situation situation, Clause said, Decision decision) {
@@ -69,6 +72,40 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                         .filter(ticket -> ticket.isOpen() || !ticket.isAssigned())
                         .noneMatch(ticket -> ticket.number().equals(number)))
                 .map(number -> Decision.of(new GeneralCommand.Work("list", number, "", true)))
+                .orElse(decision);
+    }
+
+    /** A question about a number that is none of the sender's is no enquiry, and is not about another ticket either. */
+    Decision unknownTicket() {
+        return JobNumber.askedAbout(said)
+                .filter(number -> !situation.sender().staff() && !turn.isAsked() && !turn.withStaff())
+                .filter(number -> situation.tickets().stream().noneMatch(ticket -> ticket.hasNumber(number)))
+                .filter(number -> decision.meant()
+                                .has(GeneralCommand.ListTickets.class, FollowUpCommand.ShowStatus.class)
+                        || new QuestionReader(situation, said)
+                                .read().stream().anyMatch(asked -> asked.topic().isAboutProgress()))
+                .map(number -> Decision.of(new GeneralCommand.LookUpTicket(number)))
+                .orElse(decision);
+    }
+
+    /** 搬不动，帮我约个师傅 names nothing, and asks for help with what the question before it was about. */
+    Decision afterAnswer() {
+        if (situation.asked().isEmpty()
+                || !(decision.only() instanceof DialogCommand.Start start)
+                || !turn.starts(
+                        start, script -> script.opensTicket() && !script.answersQuestions() && !said.namesThing(script))
+                || said.announcesMatter()
+                || said.has(Cue.THANKS)
+                || (said.statesFault() && said.sureCategory().isPresent())) {
+            return decision;
+        }
+        Clause all = said.read(situation.asked()).and(said);
+        return Stream.concat(all.possibleCategories(), situation.scripts().reportScripts().stream())
+                .filter(script -> script.isConcrete()
+                        && !script.answersQuestions()
+                        && said.read(situation.asked()).namesThing(script))
+                .findFirst()
+                .map(script -> decision.withCommands(List.of(turn.reports().start(script, all.words()))))
                 .orElse(decision);
     }
 
@@ -150,6 +187,9 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
     /** Lets somebody go on whose first few words name neither a problem nor a question: 物业在不, or a single character. */
     Decision opening() {
         Command only = decision.only();
+        if (isSalutation(only)) {
+            return Decision.of(new GeneralCommand.Inform("go-ahead"));
+        }
         if (only == null || turn.subject() != null || !situation.asked().isEmpty()) {
             return decision;
         }
@@ -165,6 +205,20 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                 && !turn.withStaff()
                 && said.length() <= FEW_LETTERS;
         return bare && namesNoMatter(only) ? Decision.of(turn.reports().unclear(said.words())) : decision;
+    }
+
+    /** The reply opens no dialog, so the words become no part of the report that follows. */
+    private boolean isSalutation(@Nullable Command command) {
+        boolean idle = !turn.isInStory()
+                && !situation.isAsking(asked -> !asked.vague())
+                && !turn.withStaff()
+                && situation.emergency() == null;
+        return idle
+                && command instanceof GeneralCommand.Unclear
+                && decision instanceof Decision.Execute
+                && !said.statesFault()
+                && turn.readings().shareOf(Label::isSalutation)
+                        >= (turn.message().mayTellOfHarm() ? Thresholds.SMALL_TALK : Thresholds.LIKELY);
     }
 
     /** A script whose subject they name asks what is wrong by itself. */

@@ -13,6 +13,7 @@ import org.bandeng.dialog.YesNo;
 import org.bandeng.dialog.slot.SlotMatch;
 import org.bandeng.dialog.slot.SlotType;
 import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
@@ -48,7 +49,9 @@ public record AnswerBuilder(Situation situation, Message message) {
             return Optional.of(toConfirmation(asked.waiting(), words));
         }
         if (label.kind().equals("same-place")) {
-            return situation.reported().stream().findFirst().map(ticket -> toDialog(ticket.locate(words)));
+            return situation.reported().stream()
+                    .findFirst()
+                    .map(ticket -> toDialog(KnownPlace.locate(message.reader(), ticket, words)));
         }
         ReportBuilder reports = new ReportBuilder(situation, message);
         // The answer to "what is the matter?" is the report itself, so its words choose the category.

@@ -7,11 +7,12 @@ import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
+import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.nlu.DeadlineProtest;
-import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.Triage;
 
 /**
@@ -20,7 +21,7 @@ import org.bandeng.nlu.danger.Triage;
  *
  * @param kind the kind of danger
  */
-record DangerSubject(Situation situation, String kind, Input.Words words, TextAnalyses analyses) {
+record DangerSubject(Situation situation, String kind, Input.Words words, MessageReader reader) {
 
     private static final String UTILITIES = "water-power-gas-heating";
 
@@ -60,8 +61,10 @@ record DangerSubject(Situation situation, String kind, Input.Words words, TextAn
         if (!place.named()) {
             return recent;
         }
+        // A complaint about the whole compound must not end with a rescue in one building.
         if (!place.isOne()
                 || ticket.placeId() == null
+                || KnownPlace.of(reader, ticket).isVague()
                 || !ticket.isAt(place.one().name())) {
             return false;
         }
@@ -92,7 +95,10 @@ record DangerSubject(Situation situation, String kind, Input.Words words, TextAn
     private boolean isUrgingFor(KnownTicket ticket) {
         return isBareCry()
                 && ticket.isInTalk()
-                && (ticket.today() || DeadlineProtest.in(words.text(), analyses) != DeadlineProtest.NONE);
+                && (ticket.today()
+                        || DeadlineProtest.in(
+                                        words.text(), reader.understanding().analyses())
+                                != DeadlineProtest.NONE);
     }
 
     private boolean isBareCry() {
@@ -100,6 +106,7 @@ record DangerSubject(Situation situation, String kind, Input.Words words, TextAn
     }
 
     private boolean isPersonal() {
-        return PERSONAL.contains(kind) || Triage.isPersonal(words.text(), analyses);
+        return PERSONAL.contains(kind)
+                || Triage.isPersonal(words.text(), reader.understanding().analyses());
     }
 }

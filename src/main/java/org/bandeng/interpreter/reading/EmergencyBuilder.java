@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.QuestionForms;
@@ -28,10 +29,11 @@ public record EmergencyBuilder(Situation situation, Message message) {
     public Command alarm(String kind, String text) {
         Input.Words words = message.words(text);
         String known = kind.isEmpty() ? UNSPECIFIC : kind;
-        DangerSubject subject = new DangerSubject(situation, known, words, message.analyses());
+        DangerSubject subject = new DangerSubject(situation, known, words, message.reader());
         Optional<String> opening = subject.opening();
         Optional<KnownTicket> raised = subject.ticket().filter(any -> opening.isEmpty());
-        Input.Words located = raised.map(ticket -> isFiner(words, ticket) ? words : ticket.locate(words))
+        Input.Words located = raised.map(
+                        ticket -> isFiner(words, ticket) ? words : KnownPlace.locate(message.reader(), ticket, words))
                 .orElseGet(() -> located(words));
         String whole = opening.map(first -> text + "，" + first)
                 .orElse(text.equals(message.text()) ? message.sentence() : text);
@@ -59,7 +61,7 @@ public record EmergencyBuilder(Situation situation, Message message) {
                         .or(() -> situation
                                 .openTicketWithin(SAME_PLACE)
                                 .filter(KnownTicket::isOwn)
-                                .map(ticket -> ticket.locate(words)))
+                                .map(ticket -> KnownPlace.locate(message.reader(), ticket, words)))
                         .orElse(words);
     }
 

@@ -12,6 +12,7 @@ import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
+import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.Command;
@@ -24,6 +25,8 @@ import org.bandeng.nlu.danger.AlarmDenial;
 public record ExactConfirmation(Situation situation, Message message) {
 
     private static final String BESIDE_NUMBERS = "撤回和跟第个号编是就了吧";
+
+    private static final int LONGEST_WISH = 12;
 
     private static final Pattern SEPARATORS = Pattern.compile("\\D+");
 
@@ -38,6 +41,9 @@ public record ExactConfirmation(Situation situation, Message message) {
         if (!chosen.isEmpty()) {
             return waiting(asked.withTickets(chosen));
         }
+        if (repeatsWish(asked)) {
+            return waiting(asked);
+        }
         Command again = new GeneralCommand.AskAgain(asked, asked.tickets());
         return switch (answer(message.text(), asked.kind(), situation.texts())) {
             case YES -> asked.tickets().size() > 1 || affirmsSafety(asked) ? List.of(again) : waiting(asked);
@@ -45,6 +51,19 @@ public record ExactConfirmation(Situation situation, Message message) {
             case UNCLEAR -> List.of(again);
             case OTHER -> List.of();
         };
+    }
+
+    /** Somebody who is asked whether they want to give up, and writes 算了不弄了 again, has answered. A longer text may be sent twice for any reason. */
+    private boolean repeatsWish(Confirmation asked) {
+        String text = AnswerPatterns.normalize(message.text());
+        return (asked.kind() == Confirmation.Kind.ABANDON || asked.kind() == Confirmation.Kind.WITHDRAW)
+                && asked.tickets().size() <= 1
+                && text.length() <= LONGEST_WISH
+                && text.equals(AnswerPatterns.normalize(asked.words()))
+                && !Clause.of(situation, message).onlyAdmitsMistake()
+                && !QuestionForms.isQuestion(message.text())
+                && !message.statesFault(message.text())
+                && answer(message.text(), asked.kind(), situation.texts()) != YesNo.NO;
     }
 
     /** The yes in 确定没事了 answers another question than the one that was asked. */

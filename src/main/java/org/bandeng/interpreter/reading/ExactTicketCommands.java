@@ -12,6 +12,7 @@ import org.bandeng.chinese.TextPattern;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.RatingParser;
+import org.bandeng.dialog.slot.PlaceWords;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
@@ -182,9 +183,15 @@ public record ExactTicketCommands(Situation situation, Message message) {
         return situation
                 .ticket(number.group(1))
                 .<Command>map(ticket -> new FollowUpCommand.ShowStatus(ticket, message.words()))
-                .or(() -> inDialog || situation.emergency() != null
+                .or(() -> inDialog || situation.emergency() != null || isRoomOfReport()
                         ? Optional.empty()
                         : Optional.of(new GeneralCommand.LookUpTicket(number.group(1))));
+    }
+
+    /** 601 after a report is its flat. */
+    private boolean isRoomOfReport() {
+        return PlaceWords.isRoom(message.text())
+                && situation.ordinaryTickets().stream().anyMatch(ticket -> ticket.isInTalk() && !ticket.isInFlat());
     }
 
     /** Returns the readings of a picture outside a dialog: one for each open ticket that it may belong to. */

@@ -2,22 +2,16 @@ package org.bandeng.interpreter.reading;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import org.bandeng.community.Place;
 import org.bandeng.dialog.Input;
-import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.PlaceMatch;
-import org.bandeng.interpreter.HomeAddress;
-import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.Message;
-import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.EarlierPlace;
-import org.bandeng.interpreter.clause.PlaceHint;
+import org.bandeng.interpreter.clause.PartialAddress;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
-import org.bandeng.nlu.place.PlaceReading;
 
 /** Completes the answer to a report's question for the place with the unit, floor or room that was named before. */
 public record PlaceAnswer(Situation situation, Message message, OpenQuestion.OfDialog asked) {
@@ -49,44 +43,12 @@ public record PlaceAnswer(Situation situation, Message message, OpenQuestion.OfD
                     .map(place -> answer(words, place))
                     .orElseGet(() -> new DialogCommand.AddDetail(words));
         }
-        return answer(words, said.isOne() ? completed(said, words.text()) : said);
-    }
-
-    private PlaceMatch completed(PlaceMatch said, String text) {
-        MessageReader reader = message.reader();
-        Place named = reader.placeWithId(said.one().value());
-        if (named == null || !KnownPlace.isIndoors(named) || HomeAddress.isOutdoors(text)) {
-            return said;
-        }
-        PlaceReading opening = reader.understanding().place(asked.opening(), reader.directory(), named);
-        Place place = opening.places().size() == 1
-                        && reader.directory().isWithin(opening.places().get(0), named)
-                ? opening.places().get(0)
-                : named;
-        String own = new KnownPlace(reader, named, said.one().name()).detail();
-        return new PlaceMatch(
-                MessageReader.only(place, own.isEmpty() ? earlierDetail(place) : own)
-                        .places(),
-                said.complete() || !place.equals(named) || HomeAddress.needsNoUnit(asked.opening()),
-                true);
-    }
-
-    /** A room beside a neighbour's doings or a problem outside the flat may be the resident's own. */
-    private String earlierDetail(Place place) {
-        MessageReader reader = message.reader();
-        String partial = new KnownPlace(
-                        reader,
-                        reader.buildingOf(place),
-                        asked.context().coarse().text())
-                .detail();
-        String detail = partial.isEmpty() ? reader.detailAt(place, asked.opening()) : partial;
-        boolean complains =
-                NeighbourComplaint.in(asked.script(), asked.opening()).isPresent();
-        boolean outside = List.of(PlaceHint.ELSEWHERE, PlaceHint.BUILDING, PlaceHint.GROUNDS)
-                .contains(PlaceHint.in(asked.opening()));
-        return (complains || (outside && detail.chars().allMatch(Character::isDigit))) && !detail.endsWith("层")
-                ? ""
-                : detail;
+        PartialAddress parts = new PartialAddress(
+                message.reader(),
+                asked.script(),
+                asked.opening(),
+                asked.context().coarse().text());
+        return answer(words, said.isOne() ? parts.addedTo(said, words.text()) : said);
     }
 
     /** The reports that wait behind this one get the place too, so that nobody has to name it twice. */

@@ -20,6 +20,7 @@ import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.ScriptChoice;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -110,7 +111,7 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
         Input.Words all = joined(words);
         Optional<Script> own = choice().taught(all.text()).or(() -> choice().written(all.text()));
         Optional<Script> script =
-                own.or(() -> Optional.ofNullable(chosen.get(words.text()))).or(() -> choice().specific(all.text()));
+                own.or(() -> Optional.ofNullable(chosen.get(words.text()))).or(() -> specific(all.text()));
         if (!situation.vagueOpening().isEmpty()
                 && (script.isEmpty()
                         || script.equals(situation.askingScript())
@@ -264,12 +265,22 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
 
     /** Returns the name of the script that would take these words as a report; empty if there is none. */
     public String category(String words) {
-        return choice().specific(words).or(choice()::catchAll).map(Script::name).orElse("");
+        return specific(words).or(choice()::catchAll).map(Script::name).orElse("");
+    }
+
+    private Optional<Script> specific(String words) {
+        return choice().taught(words).or(() -> choice().specific(
+                        new Sentences(Clause.of(situation, message).read(words)).body()));
     }
 
     /** Returns the category of a report that has come in pieces, which is that of the whole. */
     public String category(List<String> pieces) {
-        return category(message.reader().mask(String.join("\n", pieces)));
+        return category(textOf(pieces));
+    }
+
+    /** Returns the pieces of a story as one message. */
+    public String textOf(List<String> pieces) {
+        return message.reader().mask(String.join("\n", pieces));
     }
 
     /** Returns the category that a correction names instead of the present one; empty if it names none that is likely. */

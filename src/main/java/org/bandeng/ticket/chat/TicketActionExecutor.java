@@ -282,14 +282,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     private Mono<Map<String, String>> open(DialogAction.OpenTicket open, MessageContext context) {
-        // An estate is too wide to answer a script's question, but better than no place.
-        Optional<Place> estate = Optional.of(open.words())
-                .filter(words -> open.placeText().isEmpty() && !open.urgent())
-                .flatMap(context::placeIn)
-                .filter(named -> named.kind() == Place.Kind.COMPOUND);
         Optional<Place> place = place(open.place(), context)
-                .or(() -> estate)
-                .or(() -> open.urgent() ? Optional.empty() : context.reader().estateOfSpot(open.placeText()))
                 .or(() -> EnquiryRoutes.compoundAsked(
                         open.category(), open.summary(), context.home(), context.directory()));
         NewTicket ticket = new NewTicket(
@@ -299,7 +292,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 open.summary().strip(),
                 open.words().strip(),
                 place.map(Place::id).orElse(null),
-                estate.map(Place::fullName).orElse(open.placeText()),
+                open.placeText(),
                 open.urgent(),
                 open.today());
         return reporter(context)

@@ -3,6 +3,7 @@ package org.bandeng.ticket.notification;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
+import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentRepository;
@@ -72,13 +73,16 @@ class AlarmFacts {
 
     private Mono<String> where(Ticket ticket, Ticket seen, TicketVisibility reader, PlaceDirectory directory) {
         String said = seen.placeText();
-        if (ticket.place() != null) {
+        // A report that has grown into an alarm may have been registered for the compound, because it named no place.
+        boolean unnamed = isOnlyCompound(ticket, directory)
+                && !dialogs.release().placeIn(ticket.summary(), directory).named();
+        if (ticket.place() != null && !unnamed) {
             String place = said.isEmpty() ? directory.nameOf(ticket.place()) : said;
             return sourceOfGuess(ticket, reader, directory)
                     .map(notice -> text(notice, place))
                     .defaultIfEmpty(place);
         }
-        if (!ticket.placeText().isEmpty()) {
+        if (!ticket.placeText().isEmpty() && !unnamed) {
             return Mono.just(said.isEmpty() ? text("alarm-ask-place", "") : said);
         }
         boolean withRoom = reader.mayWorkOn(ticket);
@@ -87,7 +91,7 @@ class AlarmFacts {
                 .filter(writer -> writer.home() != null)
                 .map(writer ->
                         text("alarm-at-home", directory.nameOf(writer.home()) + (withRoom ? writer.homeRoom() : "")))
-                .switchIfEmpty(Mono.defer(() -> latestWithPlace(ticket, reader))
+                .switchIfEmpty(Mono.defer(() -> latestWithPlace(ticket, reader, directory))
                         .map(latest -> text(
                                 "alarm-at-latest", withRoom ? latest.placeText() : directory.nameOf(latest.place()))))
                 .defaultIfEmpty(text("alarm-no-place", ""));
@@ -106,19 +110,25 @@ class AlarmFacts {
                 .flatMap(none -> residents.find(alarm.resident()))
                 .flatMap(writer -> alarm.placeText().equals(directory.nameOf(writer.home()) + writer.homeRoom())
                         ? Mono.just("alarm-at-home")
-                        : latestWithPlace(alarm, reader)
+                        : latestWithPlace(alarm, reader, directory)
                                 .filter(latest -> latest.placeText().startsWith(alarm.placeText()))
                                 .map(latest -> "alarm-at-latest"));
     }
 
     /** The place of a confidential complaint would tell whom the writer has complained of. */
-    private Mono<Ticket> latestWithPlace(Ticket alarm, TicketVisibility reader) {
+    private Mono<Ticket> latestWithPlace(Ticket alarm, TicketVisibility reader, PlaceDirectory directory) {
         return tickets.reportedBy(alarm.resident(), LATEST_TICKETS)
                 .filter(each -> each.place() != null
+                        && !isOnlyCompound(each, directory)
                         && !each.id().equals(alarm.id())
                         && !reader.confidentiality().covers(each))
                 .collectList()
                 .flatMap(all -> Mono.justOrEmpty(all.stream().findFirst()));
+    }
+
+    private static boolean isOnlyCompound(Ticket ticket, PlaceDirectory directory) {
+        return directory.ofKind(Place.Kind.COMPOUND).stream()
+                .anyMatch(compound -> compound.fullName().equals(ticket.placeText()));
     }
 
     private String text(String notice, String words) {

@@ -15,7 +15,7 @@ class FallbackTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             1m | 就看你们的了 | Urge          | 0.95 | Urge
-            1m | 就看你们的了 | Urge          | 0.85 | Comment PassOn
+            1m | 就看你们的了 | Urge          | 0.85 | Comment
             2h | 就看你们的了 | Urge          | 0.75 | Urge
             2h | 就看你们的了 | Urge          | 0.65 | Comment PassOn
             1m | 剩下就看你们的了 | Fixed         | 0.85 | Comment PassOn

@@ -23,8 +23,11 @@ class QuestionsIT extends TownStories {
     void aQuestionBeforeThePlaceGoesOnTheTicket() {
         String asked = auntLi.says("楼道灯坏了");
 
-        assertThat(auntLi.says("来人要钱不")).startsWith("费用我说不准").contains("地点").doesNotContain(asked);
-        assertThat(auntLi.says("你是真人还是机器")).contains("不是真人", "登记好了").doesNotContain(asked);
+        assertThat(auntLi.says("来人要钱不"))
+                .startsWith("费用我说不准")
+                .contains("登记好了", "地点")
+                .doesNotContain(asked);
+        assertThat(auntLi.says("你是真人还是机器")).contains("不是真人").doesNotContain(asked);
         assertThat(auntLi.says("7号楼4单元")).contains("编号");
         assertThat(hers("place_text")).singleElement().asString().contains("7号楼4单元");
         assertThat(hers("summary")).singleElement().asString().contains("来人要钱不").doesNotContain("真人");

@@ -88,6 +88,13 @@ class RegisterFirstIT {
     }
 
     @Test
+    void anAlarmRegistersTheReportThatWaited() {
+        tell("门锁坏了/还有电梯里有人被困住了/1号楼1单元");
+
+        assertThat(herTickets("urgent || ' ' || place_text")).containsExactlyInAnyOrder("false 幸福里", "true 幸福里1号楼1单元");
+    }
+
+    @Test
     void aSalutationDelaysNoAlarm() {
         auntLi.says("各位领导好，救命");
 

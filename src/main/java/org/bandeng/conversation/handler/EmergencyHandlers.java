@@ -11,8 +11,10 @@ import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.OpenReport;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Scripts;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.springframework.stereotype.Component;
@@ -22,6 +24,9 @@ import reactor.core.publisher.Mono;
 @Component
 @RequiredArgsConstructor
 public class EmergencyHandlers implements CommandHandlers {
+
+    /** The open report and those queued behind it. */
+    private static final int MOST_REPORTS = 4;
 
     private final DialogRunner dialogs;
     private final DialogActionExecutor actions;
@@ -41,9 +46,29 @@ public class EmergencyHandlers implements CommandHandlers {
     private Mono<TurnResult> raise(EmergencyCommand.RaiseAlarm command, MessageContext context) {
         Map<String, String> known =
                 Map.of("alarm", command.kind(), "need", command.need(), "called", String.valueOf(command.called()));
-        Mono<TurnResult> turn = Mono.defer(() -> dialogs.withActions(raising(command.ticket()))
-                .runTurn(context, new Input.Event("emergency", command.words(), known, List.of())));
+        Mono<TurnResult> turn = Mono.just(context)
+                .expand(before -> withoutWaitingReport(command, before))
+                .take(1 + MOST_REPORTS)
+                .last()
+                .flatMap(rest -> dialogs.withActions(raising(command.ticket()))
+                        .runTurn(rest, new Input.Event("emergency", command.words(), known, List.of())));
         return command.ticket().isEmpty() ? turn : namingNewPlace(turn, command.ticket(), context);
+    }
+
+    /**
+     * Registers another report that waits only for its place, because nobody comes back to it after an emergency. Its receipt is left
+     * out, so that the reply is about the danger alone. Returns empty if none waits.
+     */
+    private Mono<MessageContext> withoutWaitingReport(EmergencyCommand.RaiseAlarm alarm, MessageContext context) {
+        Scripts scripts = context.release().scripts();
+        boolean waits = OpenReport.waitsForPlaceIfNeeded(scripts, context.dialogState())
+                && OpenReport.unregistered(scripts, context.dialogState())
+                        .filter(report ->
+                                !alarm.words().text().contains(report.opening().text()))
+                        .isPresent();
+        return waits
+                ? dialogs.runTurn(context, QuestionLimit.safeAnswer("")).map(done -> context.with(done.after()))
+                : Mono.empty();
     }
 
     /** The script names no place, because it expects a new ticket. */

@@ -88,31 +88,37 @@ record ReadingRules(Turn turn, Readings readings) {
         if (turn.decision().all(command -> command.is(HIDING)) && readings.ofReport() >= Thresholds.MAYBE_REPORT) {
             return turn.reading(readings.preferring(readings.labelled(Label::isReport)));
         }
-        // A question that may be for the office is worth an enquiry.
-        Readings asking = readings.labelled(label -> label.verb() == Verb.ASK);
-        if (turn.isAside() && turn.subject() == null && turn.said().isQuestion() && asking.total() >= MAYBE_ENQUIRY) {
-            return turn.reading(readings.preferring(asking));
+        if (mayBeEnquiry()) {
+            return readAs(Verb.ASK, "", Thresholds.TO_ACT);
         }
         boolean outage = statesOutage();
         if (outage || statesGrievance()) {
-            return turn.reading(new Readings(new CommandBuilder(turn.situation(), turn.message())
-                            .build(
-                                    List.of(new Label(
-                                            Verb.START,
-                                            outage ? "outage" : "",
-                                            "",
-                                            turn.said().text())),
-                                    Math.max(
-                                            Thresholds.MAYBE_REPORT,
-                                            new Sentences(turn.said()).first().probability(Label::isReport)))
-                            .stream()
-                            .toList()));
+            double probability = new Sentences(turn.said()).first().probability(Label::isReport);
+            return readAs(Verb.START, outage ? "outage" : "", Math.max(Thresholds.MAYBE_REPORT, probability));
         }
         return turn.withDecision(turn.decision()
                 .map(command -> command instanceof GeneralCommand.SetHome home
                                 && home.ticket().isEmpty()
                         ? turn.reports().problemIn(home.words()).orElse(command)
                         : command));
+    }
+
+    private Turn readAs(Verb verb, String kind, double probability) {
+        return turn.reading(new Readings(new CommandBuilder(turn.situation(), turn.message())
+                .build(List.of(new Label(verb, kind, "", turn.said().text())), probability).stream()
+                        .toList()));
+    }
+
+    /** A question that sounds like private talk may still be for the office: 港澳通行证怎么签注. */
+    private boolean mayBeEnquiry() {
+        return turn.isAside()
+                && turn.subject() == null
+                && turn.said().isQuestion()
+                && (readings.probabilityOf(Verb.ASK) >= MAYBE_ENQUIRY
+                        || turn.said()
+                                .sureCategory()
+                                .filter(Script::answersQuestions)
+                                .isPresent());
     }
 
     /** Words that say what is wrong are never only an enquiry. A long text is a report if its first sentence is one, and a letter always. */

@@ -133,7 +133,16 @@ record ThresholdRule(Turn turn, Readings readings) {
                 && readings.ofReport() <= 1 - Thresholds.SURE) {
             return new FollowUpCommand.Comment(comment.ticket(), "detail", comment.words());
         }
-        return isProbable(command) ? command : insteadOf(command);
+        return isProbable(command) && !isDoubtfulHold(command) ? command : insteadOf(command);
+    }
+
+    /** The resident would read the reason for a hold, so the chance of an internal note must not count for it. */
+    private boolean isDoubtfulHold(Command command) {
+        return command instanceof GeneralCommand.Work work
+                && work.action().equals("wait-resident")
+                && !turn.isChosen()
+                && !reaches(Thresholds.TO_ACT, GeneralCommand.Work.class, same -> same.action()
+                        .equals(work.action()));
     }
 
     private boolean isProbable(Command command) {

@@ -12,6 +12,7 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.SubjectStack;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.english.LanguageChoice;
@@ -84,8 +85,8 @@ public record Plan(
                 message.unmasked(decisions),
                 results.stream().map(CommandPolicy.Result::rules).toList(),
                 Map.of(),
-                Subject.of(message, situation).orElse(null),
-                decisions.stream().filter(CommandPolicy::keepsWords).anyMatch(policy::mayBeOtherMatter),
+                SubjectStack.of(situation, message).matter().orElse(null),
+                decisions.stream().filter(Decision::keepsWords).anyMatch(policy::mayBeOtherMatter),
                 policy.suggestsOtherMatter(),
                 decisions.stream()
                         .map(decision -> policy.storyOf(decision)
@@ -145,12 +146,7 @@ public record Plan(
 
     /** Returns whether 另一件事, or a click of staff, can register the words of a decision apart. */
     public boolean marksOtherMatter(Decision decision) {
-        return mayBeOtherMatter && CommandPolicy.keepsWords(decision);
-    }
-
-    /** Returns whether a reading surely applies, so that no model is needed. */
-    public static boolean isSettledBy(List<Interpretation> exact) {
-        return exact.stream().anyMatch(reading -> !reading.mayDecline());
+        return mayBeOtherMatter && decision.keepsWords();
     }
 
     /** Returns the model's best readings as notes for the dialog history and the simulator. */

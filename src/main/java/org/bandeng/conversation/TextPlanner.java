@@ -12,9 +12,8 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.english.EnglishRules;
 import org.bandeng.interpreter.english.LanguageChoice;
-import org.bandeng.interpreter.reading.ExactCommands;
 import org.bandeng.interpreter.reading.Interpretation;
-import org.bandeng.interpreter.reading.LearnedInterpreter;
+import org.bandeng.interpreter.reading.Recognizer;
 import org.bandeng.interpreter.reading.VisitBesideStaff;
 import reactor.core.publisher.Mono;
 
@@ -45,31 +44,22 @@ public record TextPlanner(
      * @param mayAskOutside whether a language model may be asked; never inside a transaction
      */
     public Mono<Plan> plan(MessageContext context, String text, String tap, boolean mayAskOutside) {
-        return situations
-                .apply(context)
-                .map(loaded -> context.reader().mask(loaded.answering(text)))
-                .flatMap(loaded -> {
-                    // A tap never answers a confirmation.
-                    Situation situation = tap.isEmpty() ? loaded : without(OpenQuestion.Source.CONFIRMATION, loaded);
-                    Message message = context.read(text, tap).continuing(situation);
-                    return features.recognize(message, context)
-                            .flatMap(ofFeatures -> new LanguageChoice(situation, message)
-                                            .isEnglish(context.resident().writesEnglish())
-                                    ? Mono.just(Plan.inEnglish(
-                                            situation,
-                                            message,
-                                            ofFeatures,
-                                            new EnglishRules(situation, message).forText()))
-                                    : plan(
-                                            context,
-                                            new VisitBesideStaff(situation, message)
-                                                    .toInterpretIn(alone -> LearnedInterpreter.shipped()
-                                                            .read(alone, message)),
-                                            message,
-                                            ofFeatures,
-                                            mayAskOutside));
-                })
-                .flatMap(plan -> plan.english() ? Mono.just(plan) : answers.addTo(plan, context, mayAskOutside));
+        return situations.apply(context).flatMap(loaded -> {
+            Situation masked = context.reader().mask(loaded.answering(text));
+            // A tap never answers a confirmation.
+            Situation situation = tap.isEmpty() ? masked : without(OpenQuestion.Source.CONFIRMATION, masked);
+            Message message = context.read(text, tap).continuing(situation);
+            Mono<List<Command>> ofFeatures = features.recognize(message, context);
+            if (new LanguageChoice(situation, message)
+                    .isEnglish(context.resident().writesEnglish())) {
+                return ofFeatures.map(found ->
+                        Plan.inEnglish(situation, message, found, new EnglishRules(situation, message).forText()));
+            }
+            Situation heardIn = new VisitBesideStaff(situation, message).toInterpretIn();
+            return ofFeatures
+                    .flatMap(found -> plan(context, heardIn, message, found, mayAskOutside))
+                    .flatMap(plan -> answers.addTo(plan, context, mayAskOutside));
+        });
     }
 
     /**
@@ -102,15 +92,22 @@ public record TextPlanner(
             Message message,
             List<Command> ofFeatures,
             boolean mayAskOutside) {
-        List<Interpretation> exact = new ExactCommands(situation, message).read(ofFeatures);
-        Mono<List<Interpretation>> guessed = Plan.isSettledBy(exact)
-                ? Mono.just(List.of())
-                : Mono.fromSupplier(() -> LearnedInterpreter.shipped().read(situation, message))
-                        .flatMap(own -> review.of(own, situation, message, context, mayAskOutside && exact.isEmpty()));
-        return guessed.map(guesses -> Plan.of(
-                situation,
-                message,
-                Stream.concat(exact.stream(), guesses.stream()).toList()));
+        List<Interpretation> readings = Recognizer.read(situation, message, ofFeatures);
+        if (Interpretation.isSettledBy(readings)) {
+            return Mono.just(Plan.of(situation, message, readings));
+        }
+        List<Interpretation> exact =
+                readings.stream().takeWhile(Interpretation::isExact).toList();
+        return review.of(
+                        readings.subList(exact.size(), readings.size()),
+                        situation,
+                        message,
+                        context,
+                        mayAskOutside && exact.isEmpty())
+                .map(guesses -> Plan.of(
+                        situation,
+                        message,
+                        Stream.concat(exact.stream(), guesses.stream()).toList()));
     }
 
     /** The topic would take the words back as its subject. */

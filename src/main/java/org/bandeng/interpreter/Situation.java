@@ -210,11 +210,6 @@ public record Situation(
         return emergency != null && !emergency.calledOff();
     }
 
-    /** Returns whether an emergency or an assignee's job is being talked about. Neither is an ordinary matter. */
-    public boolean hasOwnRules() {
-        return isInDanger() || isAskedBy("emergency") || isAskedBy("work");
-    }
-
     /** A script may go on asking after it has registered its report. */
     public boolean hasDraft() {
         return isTakingReport()

@@ -21,7 +21,6 @@ import org.bandeng.conversation.history.Transcript;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.learned.LabelledTurn;
-import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.studio.evaluation.TurnScores;
 import org.bandeng.support.Browser;
@@ -133,7 +132,7 @@ class MessageCorrectionIT {
         var release = program.bean(PublishedDialogs.class).release();
         MessageReader reader = new MessageReader(
                 release.understanding(), FileDirectory.demo(), null, LocalDateTime.of(2026, 11, 24, 10, 0));
-        assertThat(TurnScores.of(LabelledTurn.parseAll("export", file), release, reader, LearnedInterpreter.shipped()))
+        assertThat(TurnScores.of(LabelledTurn.parseAll("export", file), release, reader))
                 .containsEntry("turns", 1);
 
         program.bean(ResidentRepository.class)

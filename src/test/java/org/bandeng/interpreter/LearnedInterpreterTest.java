@@ -49,7 +49,7 @@ class LearnedInterpreterTest {
     void heldOutTurnsAreUnderstoodWithoutHarm() throws IOException {
         List<LabelledTurn> heldOut = LabelledTurn.parseAll(
                 "held-out.jsonl", Files.readString(Path.of("src/test/resources/turns/held-out.jsonl")));
-        Map<String, Object> scores = TurnScores.of(heldOut, RELEASE, READER, LearnedInterpreter.shipped());
+        Map<String, Object> scores = TurnScores.of(heldOut, RELEASE, READER);
 
         assertThat(TRAINED)
                 .noneMatch(turn -> turn.author().equals(heldOut.get(0).author()));

@@ -18,9 +18,8 @@ import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.reading.CommandBuilder;
-import org.bandeng.interpreter.reading.ExactCommands;
 import org.bandeng.interpreter.reading.Interpretation;
-import org.bandeng.interpreter.reading.LearnedInterpreter;
+import org.bandeng.interpreter.reading.Recognizer;
 import org.bandeng.nlu.danger.DangerSigns;
 import org.bandeng.nlu.place.ListMarks;
 import org.bandeng.nlu.place.PlaceReader;
@@ -107,8 +106,7 @@ class TextAnalysesTest {
     private static void plan(Situation situation, String text) {
         MessageReader reader = ForcedReadings.READER.forOneTurn();
         Message message = Message.read(reader, text, "", RELEASE.scripts(), situation.dialog());
-        List<Interpretation> readings = new ArrayList<>(new ExactCommands(situation, message).read(List.of()));
-        readings.addAll(LearnedInterpreter.shipped().read(situation, message));
+        List<Interpretation> readings = Recognizer.read(situation, message, List.of());
         Message later = Message.read(reader, text, "", RELEASE.scripts(), situation.dialog());
         Plan.of(situation, message, readings)
                 .decisions()

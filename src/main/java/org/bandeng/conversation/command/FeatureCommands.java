@@ -1,5 +1,6 @@
 package org.bandeng.conversation.command;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import org.bandeng.conversation.MessageContext;
@@ -7,6 +8,7 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.reading.ExactCommands;
+import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -15,14 +17,19 @@ import reactor.core.publisher.Mono;
 @Component
 public class FeatureCommands {
 
+    /** Features are asked by their {@code @Order}, and then by name, however Spring has found them. */
+    private static final Comparator<Object> IN_ORDER = AnnotationAwareOrderComparator.INSTANCE.thenComparing(
+            feature -> feature.getClass().getName());
+
     private final List<ChatCommand> commands;
     private final List<CommandAlias> aliases;
 
     public FeatureCommands(List<ChatFeature> features, List<CommandAlias> aliases) {
         this.commands = features.stream()
+                .sorted(IN_ORDER)
                 .flatMap(feature -> feature.commands().stream())
                 .toList();
-        this.aliases = List.copyOf(aliases);
+        this.aliases = aliases.stream().sorted(IN_ORDER).toList();
     }
 
     /** Returns the commands of a name. Several features may offer one, and the first that replies wins. */

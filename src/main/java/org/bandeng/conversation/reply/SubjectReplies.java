@@ -16,7 +16,6 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Repair;
 import org.bandeng.interpreter.llm.ModelGuard;
-import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +64,7 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
         boolean goesOn = story.size() < MAX_PIECES
                 && !ModelGuard.isPrivate(plan.situation())
                 && !plan.storyOf(decision).isEmpty()
-                && CommandPolicy.keepsWords(decision);
+                && decision.keepsWords();
         return goesOn ? Stream.concat(story.stream(), Stream.of(plan.text())).toList() : story;
     }
 
@@ -83,7 +82,7 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
                 || decision.commands().stream().anyMatch(each -> each.startsReport(plan.situation()))) {
             return Optional.empty();
         }
-        boolean added = CommandPolicy.onlyAdds(decision);
+        boolean added = decision.onlyAdds();
         Optional<String> ticket = decision.commands().stream()
                 .filter(FollowUpCommand.class::isInstance)
                 .map(command -> ((FollowUpCommand) command).ticket().number())

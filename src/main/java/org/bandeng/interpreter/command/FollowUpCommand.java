@@ -31,6 +31,11 @@ public sealed interface FollowUpCommand extends Command {
         return REPLIES.getOrDefault(getClass(), "words");
     }
 
+    @Override
+    default boolean addsWords() {
+        return isNote() || reply().equals("complain") || reply().equals("question");
+    }
+
     /**
      * Adds the words to the ticket.
      *

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.SubjectStack;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -67,14 +68,14 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
     /** Returns whether the message might be a matter of its own, although a decision leaves it with its subject. */
     public boolean mayBeOtherMatter(Decision decision) {
         Turn turn = Rule.NAMED_TICKET.applyTo(Turn.of(situation, message, readings));
-        return !turn.readings().isSettled()
+        return !Interpretation.isSettledBy(turn.readings().all())
                 && turn.subject() != null
-                && new SubjectRule(turn.withDecision(decision)).mayBeOther();
+                && new OtherMatterHint(turn.withDecision(decision)).mayBeOther();
     }
 
     /** Returns whether the message is likely enough to be another matter to spend a story's one hint on it. */
     public boolean suggestsOtherMatter() {
-        return new SubjectRule(Turn.of(situation, message, readings)).suggestsOther();
+        return new OtherMatterHint(Turn.of(situation, message, readings)).suggestsOther();
     }
 
     /** Returns whether the best guess is weak, or is about words that fit no category. */
@@ -92,7 +93,7 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
         return new TodayRule(new Turn(
                         situation,
                         Clause.of(situation, message),
-                        null,
+                        new SubjectStack(List.of()),
                         new Readings(List.of()),
                         true,
                         false,
@@ -104,18 +105,5 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
     /** Returns the ticket whose text gets the whole message, because a decision leaves it in that ticket's story. */
     public Optional<KnownTicket> storyOf(Decision decision) {
         return new StoryRule(Turn.of(situation, message, readings).withDecision(decision)).ticket();
-    }
-
-    /** Returns whether a decision only adds the words to their subject. */
-    public static boolean onlyAdds(Decision decision) {
-        return decision instanceof Decision.Execute
-                && decision.any(SubjectRule::adds)
-                && decision.all(
-                        command -> SubjectRule.adds(command) || command.equals(GeneralCommand.PassOn.BESIDE_NOTE));
-    }
-
-    /** Returns whether a decision leaves the words with their subject, also if it urges, raises or answers something for them. */
-    public static boolean keepsWords(Decision decision) {
-        return SubjectRule.keepsWords(decision);
     }
 }

@@ -25,9 +25,8 @@ record CorrectedProblems(Turn turn, Situation situation, Clause said, Decision d
     }
 
     Decision apply() {
-        if ((turn.isAsked() && !situation.isAskedBy("follow-up"))
-                || turn.withStaff()
-                || decision.has(FollowUpCommand.Merge.class)) {
+        if ((turn.isAsked() && !situation.isAskedBy("follow-up")) || decision.has(FollowUpCommand.Merge.class)) {
+
             return decision;
         }
         return decision.meant()

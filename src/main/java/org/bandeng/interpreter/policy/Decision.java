@@ -8,7 +8,9 @@ import java.util.stream.Stream;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.jspecify.annotations.Nullable;
 
 /** What {@link CommandPolicy} makes of a message's readings. */
@@ -64,6 +66,25 @@ public sealed interface Decision {
                 || (commands().containsAll(other.commands())
                         && other.commands().containsAll(commands())
                         && withCommands(other.commands()).equals(other));
+    }
+
+    /** Returns whether it only adds the words to their subject. */
+    default boolean onlyAdds() {
+        return this instanceof Execute
+                && any(Command::addsWords)
+                && all(command -> command.addsWords() || command.equals(GeneralCommand.PassOn.BESIDE_NOTE));
+    }
+
+    /** Returns whether it leaves the words with their subject, also if it urges, raises or answers something for them. */
+    default boolean keepsWords() {
+        return this instanceof Execute
+                && all(command -> command.addsWords()
+                        || command.is(
+                                GeneralCommand.PassOn.class,
+                                CorrectionCommand.ReplaceCategory.class,
+                                FollowUpCommand.Urge.class,
+                                FollowUpCommand.RaisePriority.class,
+                                FollowUpCommand.AskAbout.class));
     }
 
     default boolean asks(Confirmation.Kind... kinds) {

@@ -58,7 +58,7 @@ record MoveAwayRule(Turn turn, Situation situation, Decision decision) {
 
     /** Danger comes first, a colleague carries things off, and minutes and statements may hold any words. */
     private boolean hasOtherOwner() {
-        return situation.hasOwnRules()
+        return turn.subjects().isTaken()
                 || decision.has(EmergencyCommand.class, GeneralCommand.Work.class)
                 || decision.asks(Confirmation.Kind.DANGER, Confirmation.Kind.STILL_DANGER, Confirmation.Kind.WORK)
                 || decision.each(GeneralCommand.AnswerFeature.class)

@@ -51,7 +51,7 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
                 || situation.emergency() != null
                 || !(usual instanceof Decision.Execute)
                 || command == null
-                || command instanceof EmergencyCommand
+                || isForPerson(command)
                 || said.isOneCharacter()) {
             return List.of();
         }
@@ -61,6 +61,13 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
                     : List.of();
         }
         return before(command);
+    }
+
+    /** 先把水止住 is for the mediator, and needs no notice about outages. */
+    private static boolean isForPerson(Command command) {
+        return command instanceof EmergencyCommand
+                || (command instanceof GeneralCommand.AnswerFeature answer
+                        && answer.question().isAboutMediation());
     }
 
     private List<Decision> before(Command command) {

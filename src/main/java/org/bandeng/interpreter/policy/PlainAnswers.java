@@ -32,7 +32,7 @@ record PlainAnswers(Turn turn) {
                 // The report after a vote is not its reason.
                 .map(match -> besideReport ? new OptionReader.Match(match.value(), "") : match)
                 .map(match -> GeneralCommand.AnswerFeature.of(open, match, text)));
-        if (plain.isPresent() || !new TopicSubject(turn, turn.said(), asked).isOtherProblem()) {
+        if (plain.isPresent() || !new TopicEvidence(turn, turn.said(), asked).isOtherProblem()) {
             return Stream.of(plain.orElse(GeneralCommand.Feature.about(asked, GeneralCommand.Feature.NOTE, text)));
         }
         return turn.startsReport()

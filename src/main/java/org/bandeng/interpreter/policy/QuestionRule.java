@@ -50,8 +50,7 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
 
     static Decision apply(Turn turn) {
         Decision decision = turn.decision();
-        List<AskedQuestion> questions =
-                mayHoldMore(turn) && mayApply(decision, turn.situation()) ? questionsIn(turn) : List.of();
+        List<AskedQuestion> questions = mayHoldMore(turn) && mayApply(turn) ? questionsIn(turn) : List.of();
         QuestionRule rule = new QuestionRule(turn, turn.situation(), turn.said(), questions);
         // Once the ticket is known, its script answers or passes the words on.
         return questions.isEmpty() || (decision instanceof Decision.Clarify && !rule.isAboutOffice())
@@ -75,8 +74,10 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
     }
 
     /** Emergencies, features and assignees have their own answers, and staff who have the conversation give theirs. */
-    static boolean mayApply(Decision decision, Situation situation) {
-        return !situation.hasOwnRules()
+    static boolean mayApply(Turn turn) {
+        Decision decision = turn.decision();
+        Situation situation = turn.situation();
+        return !turn.subjects().isTaken()
                 && situation.askingScript().filter(Script::answersQuestions).isEmpty()
                 && !decision.mayDecline()
                 && !(decision instanceof Decision.Confirm confirm && confirm.again())

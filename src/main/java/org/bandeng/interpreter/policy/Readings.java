@@ -52,11 +52,6 @@ record Readings(List<Interpretation> all) {
                         .toList());
     }
 
-    /** Returns whether an exact reading surely applies. */
-    boolean isSettled() {
-        return all.stream().takeWhile(Interpretation::isExact).anyMatch(reading -> !reading.mayDecline());
-    }
-
     private Readings scaledBy(double left) {
         return new Readings(all.stream()
                 .map(each -> each.withProbability(Math.min(1, each.probability() / left)))

@@ -41,7 +41,7 @@ public enum Rule implements Coded {
     QUESTIONS(Scope.WORDS, turn -> turn.withDecision(QuestionRule.apply(turn))),
     UNKNOWN_TICKET(Scope.GUESSED_MATTER, WordingRules::new, WordingRules::unknownTicket),
     SHARPENED_ENQUIRY(Scope.LEARNED, WordingRules::new, WordingRules::sharpenedEnquiry),
-    SUBJECT(Scope.GUESS, SubjectRule::new, SubjectRule::apply),
+    SUBJECT(Scope.GUESS, turn -> new SubjectRule(turn).apply()),
     OPENING_WORDS(Scope.LEARNED, WordingRules::new, WordingRules::opening),
     DANGER_QUESTION(Scope.WORDS, DangerRules::new, DangerRules::question),
     REOPENING(Scope.ALL, ConfirmationRules::new, ConfirmationRules::reopening),
@@ -55,10 +55,8 @@ public enum Rule implements Coded {
     STORY(Scope.GUESSED_MATTER, StoryRule::new, StoryRule::apply),
     REGISTER_FIRST(Scope.ALL, RegisterFirst::new, RegisterFirst::apply),
     OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
-    FEATURE_SUBJECT(Scope.ALL, FeatureSubject::apply),
-    TOPIC_SUBJECT(Scope.ALL, TopicSubject::apply),
-    UNKNOWN_WORDS(Scope.ALL, UnknownWords::new, UnknownWords::apply),
-    UNSURE_WORDS(Scope.GUESSED_MATTER, UnsureWords::new, UnsureWords::apply),
+    UNKNOWN_WORDS(Scope.ALL, turn -> turn.withDecision(new UnknownWords(turn).apply())),
+    UNSURE_WORDS(Scope.GUESSED_MATTER, turn -> turn.withDecision(new UnsureWords(turn).apply())),
     MOVE_AWAY(Scope.GUESS, MoveAwayRule::apply),
     ALARM_GUARD(Scope.ALL, AlarmGuard::apply);
 
@@ -82,7 +80,7 @@ public enum Rule implements Coded {
                 case GUESS -> !turn.isExact() && WORDS.covers(turn);
                 case MATTER ->
                     turn.hasFreeWords()
-                            && !turn.situation().hasOwnRules()
+                            && !turn.subjects().isTaken()
                             && !turn.decision().has(EmergencyCommand.class, GeneralCommand.AnswerFeature.class)
                             && !turn.said().isListed(Repair.OTHER_MATTER);
                 case GUESSED_MATTER -> !turn.isExact() && MATTER.covers(turn);
@@ -101,10 +99,15 @@ public enum Rule implements Coded {
     }
 
     <T> Rule(Scope scope, Function<Turn, T> rules, Function<T, Decision> rule) {
-        this(scope, turn -> turn.withDecision(rule.apply(rules.apply(turn))));
+        this(scope, turn -> turn.deciding(rule.apply(rules.apply(turn))));
     }
 
     Turn applyTo(Turn turn) {
-        return scope.covers(turn) ? change.apply(turn) : turn;
+        return scope.covers(turn) && !(isLeftToClerk() && turn.withStaff()) ? change.apply(turn) : turn;
+    }
+
+    /** While a clerk has the conversation, they see to these themselves. */
+    private boolean isLeftToClerk() {
+        return this == MERGE || this == OTHER_PROBLEM || this == UNKNOWN_TICKET || this == UNSURE_WORDS;
     }
 }

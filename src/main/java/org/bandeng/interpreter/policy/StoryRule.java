@@ -85,7 +85,7 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
 
     /** A category that differs from the vote so far is somebody's choice, and stays. So it does after a mere remark: 敲门大点声. */
     private Optional<Command> otherCategory(KnownTicket ticket) {
-        if (turn.isChosen() || turn.isAside() || !SubjectRule.keepsWords(decision)) {
+        if (turn.isChosen() || turn.isAside() || !decision.keepsWords()) {
             return Optional.empty();
         }
         List<String> pieces = new ArrayList<>(List.of(ticket.words()));

@@ -1,35 +1,32 @@
 package org.bandeng.interpreter.policy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.AskedQuestion;
 import org.bandeng.interpreter.Confirmation;
-import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
-import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.TopicAnswer;
 import org.bandeng.interpreter.clause.Clause;
-import org.bandeng.interpreter.clause.Cue;
-import org.bandeng.interpreter.clause.NewMatter;
-import org.bandeng.interpreter.clause.Problems;
+import org.bandeng.interpreter.clause.QuestionReader;
 import org.bandeng.interpreter.command.Command;
-import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.PlaceAnswer;
+import org.bandeng.notification.ChatQuestion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps words with the ticket or the unfinished report that is the {@link Subject}, whatever they were read as, unless there is
- * evidence of a {@link NewMatter}.
+ * Leaves words with their {@link Subject}, whatever they were read as, unless there is evidence of another matter. A question is
+ * answered if the subject or the office knows the answer, and the rest becomes a note.
  */
 record SubjectRule(
         Turn turn,
@@ -37,20 +34,19 @@ record SubjectRule(
         Clause said,
         @Nullable Subject subject) {
 
-    /** From this probability of a new matter on, the reply offers to register the words apart. */
-    private static final double MAYBE_OTHER = 0.1;
-
-    private static final int LONGEST_REMARK = 12;
-
-    private static final Set<String> ADDING = Set.of("words", "detail", "complain", "question");
-
     SubjectRule(Turn turn) {
         this(turn, turn.situation(), turn.said(), turn.subject());
     }
 
-    Decision apply() {
+    Turn apply() {
+        Turn noted = turn.withDecision(onTicketOrReport());
+        return noted.attempting(new SubjectRule(noted).attempts());
+    }
+
+    private Decision onTicketOrReport() {
         Decision guessed = turn.decision();
-        if (subject == null || subject instanceof Subject.OfFeature || isChosenCommand()) {
+        // A language model has seen the story, so only its aside is left to this rule.
+        if (subject == null || subject instanceof Subject.OfFeature || (turn.isChosen() && !turn.isAside())) {
             return guessed;
         }
         // After the question what the matter is, the next words are it.
@@ -59,18 +55,23 @@ record SubjectRule(
                     ? guessed.withCommands(List.of(turn.reports().report(said.words())))
                     : guessed;
         }
-        // Before any answer, a bare 打错了 can only mean the report itself.
-        if (subject instanceof Subject.OfReport
-                && said.onlyAdmitsMistake()
-                && situation.dialog().stack().stream()
-                        .allMatch(frame -> frame.answered().isEmpty())) {
+        if (takesReportBack()) {
             return new Decision.Confirm(List.of(), Confirmation.of(Confirmation.Kind.ABANDON, List.of(), said.text()));
         }
-        Decision kept = guessed.flatMap(this::kept);
+        TicketEvidence evidence = new TicketEvidence(turn, situation, said, subject);
+        Decision kept = guessed.flatMap(command -> kept(command, evidence));
         // One note holds the whole message, so that the ticket has it as it was written.
-        return kept.commands().size() > 1 && !asks(guessed) && !kept.equals(guessed) && kept.all(SubjectRule::adds)
+        return kept.commands().size() > 1 && !asks(guessed) && !kept.equals(guessed) && kept.all(Command::addsWords)
                 ? guessed.withCommands(List.of(asks(kept) ? question(said.words()) : note(said.words())))
                 : kept;
+    }
+
+    /** Before any answer, a bare 打错了 can only mean the report itself. */
+    private boolean takesReportBack() {
+        return subject instanceof Subject.OfReport
+                && said.onlyAdmitsMistake()
+                && situation.dialog().stack().stream()
+                        .allMatch(frame -> frame.answered().isEmpty());
     }
 
     private boolean asksWhatItIs() {
@@ -79,16 +80,11 @@ record SubjectRule(
                         || situation.askingScript().filter(Script::isFallback).isPresent());
     }
 
-    /** A language model has seen the story, so only its aside is left to this rule. */
-    private boolean isChosenCommand() {
-        return turn.isChosen() && !turn.isAside();
-    }
-
-    private Stream<Command> kept(Command command) {
+    private Stream<Command> kept(Command command, TicketEvidence evidence) {
         if (command instanceof DialogCommand.Start start && turn.startsReport(start) && !start.replaces()) {
-            return withoutStaying(start);
+            return withoutStaying(start, evidence);
         }
-        if (command instanceof GeneralCommand.Ask ask && staysAsQuestion(ask.question())) {
+        if (command instanceof GeneralCommand.Ask ask && evidence.staysAsQuestion(ask.question())) {
             return Stream.of(question(ask.question()));
         }
         // 我是这里的业主 gives no address.
@@ -99,86 +95,22 @@ record SubjectRule(
         }
         return Stream.of(
                 command.is(GeneralCommand.Unclear.class, GeneralCommand.Complain.class)
-                                && (turn.isAside() || (isOwnOpenTalk() && !said.announcesMatter()))
+                                && (turn.isAside() || (evidence.isOwnOpenTalk() && !said.announcesMatter()))
                         ? note(said.words())
                         : command);
     }
 
-    private boolean isOwnOpenTalk() {
-        return subject instanceof Subject.OfTicket about
-                && !about.ours()
-                && about.ticket().isOpen();
-    }
-
     /** Once one part has left the subject, the later ones are no longer next to it. */
-    private Stream<Command> withoutStaying(DialogCommand.Start start) {
+    private Stream<Command> withoutStaying(DialogCommand.Start start, TicketEvidence evidence) {
         List<Input.Words> requests = start.requests();
         List<Command> notes =
-                requests.stream().takeWhile(this::stays).map(this::note).toList();
+                requests.stream().takeWhile(evidence::stays).map(this::note).toList();
         if (notes.isEmpty()) {
             return Stream.of(start);
         }
         List<Input.Words> others = requests.subList(notes.size(), requests.size());
         return Stream.concat(
                 notes.stream(), others.isEmpty() ? Stream.empty() : Stream.of(DialogCommand.Start.of(others, false)));
-    }
-
-    private boolean stays(Input.Words request) {
-        double probability = turn.readings().ofReport();
-        Clause words = said.read(request);
-        NewMatter evidence = new NewMatter(words, request, probability);
-        if (subject instanceof Subject.OfReport report) {
-            OpenQuestion.OfDialog asked = report.asked();
-            // The place that the bot has asked for is no other place.
-            String place = NewMatter.placeIn(
-                    asked.isForPlace() && !words.statesFault()
-                            ? request
-                            : said.read(asked.opening()).words());
-            boolean answers = asked.isForPlace() && !words.announcesMatter() && !words.isShort();
-            return (answers && !place.isEmpty() && place.equals(NewMatter.placeIn(request)))
-                    || !evidence.leaves(new NewMatter.Earlier(asked.script(), asked.opening(), place, report.ours()));
-        }
-        return staysWith(about().ticket(), evidence);
-    }
-
-    private boolean staysWith(KnownTicket ticket, NewMatter evidence) {
-        double probability = evidence.probability();
-        String category = evidence.report().script();
-        // Nobody comes for a note on a finished job, and an enquiry sends nobody.
-        boolean unattended = !ticket.isOpen() || ticket.isEnquiry(situation.scripts());
-        return !(unattended
-                        && probability >= Thresholds.SURE
-                        && !ticket.script().equals(category))
-                && !(ticket.isFinished() && probability >= Thresholds.LIKELY)
-                && (!evidence.leaves(
-                                new NewMatter.Earlier(ticket.script(), ticket.words(), ticket.place(), about().ours()))
-                        || isPartOfSameFault(evidence.words(), category, ticket));
-    }
-
-    /** 也 also adds a part of the same thing: 防火门关不上, then 闭门器也掉了. The pieces count as their joined text would. */
-    private boolean isPartOfSameFault(Clause words, String category, KnownTicket ticket) {
-        Clause report = said.read(ticket.words());
-        return isOwnOpenTalk()
-                && ticket.status() == KnownTicket.Status.DISPATCHED
-                && words.has(Cue.TOO)
-                && !words.announcesMatter()
-                && !words.hasAddress()
-                && situation.isScript(category, script -> Problems.shareSubject(report, words, script))
-                && Problems.areOne(report.and(words));
-    }
-
-    /** The FAQ's script answers without an enquiry, and lets the next question go on with this one. */
-    private boolean staysAsQuestion(Input.Words question) {
-        // Nobody would answer on a finished ticket, and hours after our message a sure question is a new one.
-        boolean apart = subject instanceof Subject.OfTicket about
-                && (!about.ticket().isOpen()
-                        || (about.ours()
-                                && !about.ticket().isToldWithin(Subject.GAP)
-                                && turn.readings().probabilityOf(Verb.ASK) >= Thresholds.SURE));
-        return !apart
-                && !said.announcesMatter()
-                && situation.asked().isEmpty()
-                && !said.read(question).hasFaqEntry();
     }
 
     /** Whether it cannot wait is left to the office's list. */
@@ -204,106 +136,97 @@ record SubjectRule(
                 : new GeneralCommand.AnswerQuestions(asked, about().ticket().number(), "");
     }
 
-    /** Returns whether words that were only added to the subject might be a matter of their own. */
-    boolean mayBeOther() {
-        String script =
-                subject instanceof Subject.OfTicket about ? about.ticket().script() : "";
-        Optional<Script> problem = said.problem().map(Clause.Problem::script);
-        if (said.isShort() && turn.decision().any(command -> isTakenUp(command, problem))) {
-            return false;
+    /** A feature may decline a question or a note. So these are only attempted, and the decision stays behind them. */
+    List<Decision> attempts() {
+        if (turn.takesOffer()) {
+            return List.of();
         }
-        boolean otherKind = problem.filter(kind -> !kind.name().equals(script) && !kind.answersQuestions())
-                .isPresent();
-        return turn.readings()
-                                .labelled(label -> label.isReport() || label.verb() == Verb.ASK)
-                                .total()
-                        >= MAYBE_OTHER
-                || (!(subject instanceof Subject.OfReport) && (otherKind || isLengthyMatter()));
-    }
-
-    /** Returns whether the words read like a report of their own. */
-    boolean suggestsOther() {
-        if (subject instanceof Subject.OfFeature feature && feature.question().isAboutTopic()) {
-            // Most opinions resemble a report, and a mediation's receipt has a hint of its own.
-            return (said.statesFault() || (said.hasAddress() && said.isReport()))
-                    && !feature.question().isAboutMediation();
+        if (subject instanceof Subject.OfFeature about && about.kind() == Subject.Kind.FEATURE) {
+            // 要钱吗 is about the subject, and not about what a repair costs.
+            return new FeatureEvidence(turn, said, about).stays(turn.decision())
+                    ? toFeature(
+                            about.question(), said.isQuestion(), turn.decision().all(FeatureEvidence::asks))
+                    : List.of();
         }
-        if (!(subject instanceof Subject.OfTicket about) || about.ours()) {
-            return true;
+        return turn.isAsked() || turn.withStaff() || mayBeDanger()
+                ? List.of()
+                : topic().map(this::toTopic).orElseGet(this::toEarlierTopic);
+    }
+
+    private List<Decision> toTopic(ChatQuestion asked) {
+        TopicEvidence evidence = new TopicEvidence(turn, said, asked);
+        boolean asks = said.isQuestion() && turn.first();
+        return evidence.stays(turn.decision().meant())
+                ? toFeature(asked, asks && evidence.isOnTopic(), asks)
+                : List.of();
+    }
+
+    private List<Decision> toFeature(ChatQuestion asked, boolean asksFeature, boolean asksOffice) {
+        if (new QuestionReader(situation, said)
+                .read().stream().anyMatch(each -> each.topic().isAboutOffice())) {
+            return List.of();
         }
-        double probability = turn.readings()
-                .labelled(label -> label.isReport() || label.verb() == Verb.ASK)
-                .total();
-        // A story goes on in sentences of several clauses, so those need more evidence.
-        boolean likely = said.parts().size() == 1
-                ? probability >= MAYBE_OTHER
-                : probability >= Thresholds.MAYBE_REPORT && hasClearTopic();
-        return (likely && Problems.isUnlike(said, about.ticket().script())) || namesOtherFault();
-    }
-
-    /** Returns whether a few words say that something is broken which the subject's assignee may not look after. */
-    boolean namesOtherFault() {
-        return subject instanceof Subject.OfTicket about
-                && said.isShort()
-                && said.statesFault()
-                && said.problem().filter(Clause.Problem::isConcrete).isPresent()
-                && Problems.isUnlike(said, about.ticket().script());
-    }
-
-    private boolean hasClearTopic() {
-        return (said.isChat() && said.sureCategory().isPresent())
-                || said.problem()
-                        .filter(problem -> problem.isConcrete()
-                                && (said.isChat() || said.statesFault() || said.namesThing(problem.script())))
-                        .isPresent();
-    }
-
-    /** Such words say more than a remark does, and would be a report, a complaint or a question by themselves. */
-    private boolean isLengthyMatter() {
-        return said.length() > LONGEST_REMARK
-                && turn.readings()
-                        .best()
-                        .filter(best -> best.probability() >= NewMatter.CERTAIN)
-                        .isEmpty()
-                && said.probability(
-                                label -> label.isReport() || label.verb() == Verb.ASK || label.verb() == Verb.COMPLAIN)
-                        >= Thresholds.MAYBE_REPORT;
-    }
-
-    /** A question about the job has got its answer, and the ticket's own problem has urged or raised it. */
-    private static boolean isTakenUp(Command command, Optional<Script> problem) {
-        if (command instanceof GeneralCommand.AnswerQuestions asked) {
-            return asked.questions().stream().noneMatch(each -> each.topic() == AskedQuestion.Topic.GENERAL);
+        List<Decision> attempts = new ArrayList<>();
+        if (asksFeature) {
+            attempts.add(
+                    Decision.of(GeneralCommand.Feature.about(asked, GeneralCommand.Feature.QUESTION, said.text())));
         }
-        if (command instanceof FollowUpCommand.AskAbout asked) {
-            return !asked.reply().equals("question");
+        if (asksOffice && QuestionReader.namesSomething(said)) {
+            attempts.add(Decision.of(new GeneralCommand.AnswerIfKnown(said.text())));
         }
-        return command instanceof FollowUpCommand about
-                && !adds(about)
-                && problem.stream()
-                        .allMatch(kind -> kind.name().equals(about.ticket().script()));
+        attempts.add(Decision.of(GeneralCommand.Feature.about(asked, GeneralCommand.Feature.NOTE, said.text())));
+        return attempts;
     }
 
-    static boolean keepsWords(Decision decision) {
-        return decision instanceof Decision.Execute
-                && decision.all(command -> adds(command)
-                        || command.is(
-                                GeneralCommand.PassOn.class,
-                                CorrectionCommand.ReplaceCategory.class,
-                                FollowUpCommand.Urge.class,
-                                FollowUpCommand.RaisePriority.class,
-                                FollowUpCommand.AskAbout.class));
+    private boolean mayBeDanger() {
+        return situation.isInDanger()
+                || turn.decision().has(EmergencyCommand.class)
+                || turn.decision().asks(Confirmation.Kind.DANGER);
     }
 
-    static boolean adds(Command command) {
-        return (command instanceof FollowUpCommand about
-                        && (about instanceof FollowUpCommand.Comment
-                                || !about.reply().equals("words"))
-                        && ADDING.contains(about.reply()))
-                || command instanceof DialogCommand.AddDetail
-                || (command instanceof GeneralCommand.AnswerQuestions asked
-                        && (asked.withReport() || !asked.ticket().isEmpty()))
-                || (command instanceof GeneralCommand.Feature feature && feature.takesNote());
+    /** A party may write weeks later that the money has not come, so a mediation is the subject whenever nothing else is. */
+    private Optional<ChatQuestion> topic() {
+        if (subject != null) {
+            return subject instanceof Subject.OfFeature about ? Optional.of(about.question()) : Optional.empty();
+        }
+        return situation.questions().stream()
+                .flatMap(open -> open instanceof OpenQuestion.OfFeature of ? Stream.of(of.question()) : Stream.empty())
+                .filter(ChatQuestion::isAboutMediation)
+                .findFirst()
+                .or(this::unansweredTopic);
+    }
+
+    /** Many read an invitation or a decision days later. */
+    private Optional<ChatQuestion> unansweredTopic() {
+        return Optional.ofNullable(situation.latest())
+                .filter(Situation.Latest::ours)
+                .map(Situation.Latest::question)
+                .filter(ChatQuestion::isAboutTopic)
+                .filter(asked -> new TopicAnswer(asked, said.text()).isOnTopic()
+                        || (said.isQuestion() && !QuestionReader.namesSomething(said)));
+    }
+
+    /** A topic lasts for weeks, so a question that the office has no answer to may be about one. */
+    private List<Decision> toEarlierTopic() {
+        boolean fitsSubject =
+                subject instanceof Subject.OfTicket about ? turn.namesThingOf(said, about.ticket()) : subject != null;
+        return said.isQuestion()
+                        && !fitsSubject
+                        && !said.statesFault()
+                        && QuestionReader.namesSomething(said)
+                        && turn.decision() instanceof Decision.Execute
+                        && turn.decision()
+                                .all(command ->
+                                        command.is(TopicEvidence.FITTING_ANY_SUBJECT) || turn.startsReport(command))
+                        && !QuestionReader.isKnown(said)
+                ? List.of(Decision.of(new GeneralCommand.Feature(
+                        GeneralCommand.Feature.EARLIER_TOPIC,
+                        GeneralCommand.Feature.Trigger.LEARNED,
+                        0,
+                        said.text(),
+                        "",
+                        "")))
+                : List.of();
     }
 
     private static boolean asks(Decision decision) {

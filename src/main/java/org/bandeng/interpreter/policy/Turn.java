@@ -12,6 +12,7 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.SubjectStack;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 record Turn(
         Situation situation,
         Clause said,
-        @Nullable Subject subject,
+        SubjectStack subjects,
         Readings readings,
         boolean first,
         boolean takesOffer,
@@ -53,7 +54,7 @@ record Turn(
         return new Turn(
                         situation,
                         Clause.of(situation, message),
-                        Subject.of(message, situation).orElse(null),
+                        SubjectStack.of(situation, message),
                         new Readings(List.of()),
                         true,
                         false,
@@ -77,8 +78,22 @@ record Turn(
         return withFirst(false).withAttempts(List.of()).reading(readings.withoutBest());
     }
 
-    Turn attempting(List<Decision> more) {
-        return withAttempts(Stream.concat(attempts.stream(), more.stream()).toList());
+    /** Tries these decisions before all others. */
+    Turn attempting(List<Decision> first) {
+        return withAttempts(Stream.concat(first.stream(), attempts.stream()).toList());
+    }
+
+    /** A rule may find a danger or a telephone number in words that their subject was to get, so the subject is asked again. */
+    Turn deciding(Decision changed) {
+        Turn next = withDecision(changed);
+        return attempts.isEmpty() || changed.equals(decision)
+                ? next
+                : next.withAttempts(new SubjectRule(next).attempts());
+    }
+
+    /** Returns the ordinary matter that the words go on with; null if there is none. */
+    @Nullable Subject subject() {
+        return subjects.matter().orElse(null);
     }
 
     Message message() {
@@ -106,9 +121,9 @@ record Turn(
 
     /** Returns whether the sender goes on with their own report, or tells a new one at length. */
     boolean isInStory() {
-        boolean continues = subject instanceof Subject.OfTicket about
+        boolean continues = subject() instanceof Subject.OfTicket about
                 ? !about.ours() && about.ticket().isOpen()
-                : subject instanceof Subject.OfReport report
+                : subject() instanceof Subject.OfReport report
                         && !report.ours()
                         && !report.asked().vague();
         return (continues && !said.beginsWith(Cue.CONNECTIVE)) || (!said.isChat() && startsReport());
@@ -129,7 +144,7 @@ record Turn(
     }
 
     boolean withStaff() {
-        return situation.sender().withStaff();
+        return subjects.has(Subject.Kind.CLERK);
     }
 
     /** Returns whether a script waits for an answer. */

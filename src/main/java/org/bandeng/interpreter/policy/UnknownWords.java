@@ -44,7 +44,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
                 passOn(),
                 Stream.concat(
                         Stream.of(new GeneralCommand.Inform("passed-on-english")),
-                        decision.commands().stream().filter(SubjectRule::adds)));
+                        decision.commands().stream().filter(Command::addsWords)));
     }
 
     private Decision inChinese() {
@@ -53,7 +53,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
             return decision.flatMap(command -> turn.isSmallTalk(command) ? Stream.empty() : Stream.of(command))
                     .map(command -> fitsNothing(command) && !turn.isAsked() ? passOn() : command);
         }
-        if (turn.isAside() && turn.message().mayTellOfHarm() && decision.any(SubjectRule::adds)) {
+        if (turn.isAside() && turn.message().mayTellOfHarm() && decision.any(Command::addsWords)) {
             return with(passOn(), decision.commands().stream());
         }
         Command only = decision.only();

@@ -30,9 +30,7 @@ record UnsureWords(Turn turn, Decision decision) {
     }
 
     Decision apply() {
-        return !turn.withStaff()
-                        && isOnlyNoted()
-                        && (mayBeCommand() || mayBeFurtherMatter() || new SubjectRule(turn).namesOtherFault())
+        return isOnlyNoted() && (mayBeCommand() || mayBeFurtherMatter() || new OtherMatterHint(turn).namesOtherFault())
                 ? decision.withCommands(
                         Stream.concat(decision.commands().stream(), Stream.of(GeneralCommand.PassOn.BESIDE_NOTE))
                                 .toList())
@@ -64,6 +62,6 @@ record UnsureWords(Turn turn, Decision decision) {
                 && !latest.story().isEmpty()
                 && !latest.otherMatter().isEmpty()
                 && turn.isInStory()
-                && new SubjectRule(turn).suggestsOther();
+                && new OtherMatterHint(turn).suggestsOther();
     }
 }

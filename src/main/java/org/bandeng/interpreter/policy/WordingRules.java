@@ -78,7 +78,7 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
     /** A question about a number that is none of the sender's is no enquiry, and is not about another ticket either. */
     Decision unknownTicket() {
         return JobNumber.askedAbout(said)
-                .filter(number -> !situation.sender().staff() && !turn.isAsked() && !turn.withStaff())
+                .filter(number -> !situation.sender().staff() && !turn.isAsked())
                 .filter(number -> situation.tickets().stream().noneMatch(ticket -> ticket.hasNumber(number)))
                 .filter(number -> decision.meant()
                                 .has(GeneralCommand.ListTickets.class, FollowUpCommand.ShowStatus.class)
@@ -134,10 +134,7 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
 
     Decision onlyAsked() {
         boolean registers = decision.has(GeneralCommand.Ask.class, GeneralCommand.Unclear.class) || turn.startsReport();
-        return registers
-                        && !turn.isAsked()
-                        && QuestionRule.mayApply(decision, situation)
-                        && said.has(QuestionForms.ONLY_ASKED)
+        return registers && !turn.isAsked() && QuestionRule.mayApply(turn) && said.has(QuestionForms.ONLY_ASKED)
                 ? Decision.of(new GeneralCommand.Inform("received"))
                 : decision;
     }

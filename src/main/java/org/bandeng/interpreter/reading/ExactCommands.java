@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
-import java.util.stream.Stream;
 import org.bandeng.chinese.MessageText;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.dialog.AnswerPatterns;
@@ -41,37 +40,7 @@ public record ExactCommands(Situation situation, Message message) {
     /** A longer text that holds a slot's value may say more, so a model reads it. */
     private static final int LONGEST_BARE_ANSWER = 6;
 
-    /**
-     * Returns the exact readings in the order in which they are tried.
-     *
-     * @param ofFeatures the exact commands that features have recognized in the message
-     */
-    public List<Interpretation> read(List<Command> ofFeatures) {
-        List<Command> confirmed =
-                message.tap().isEmpty() ? new ExactConfirmation(situation, message).read() : List.of();
-        if (!confirmed.isEmpty()) {
-            return List.of(new Interpretation(confirmed, 1, List.of()));
-        }
-        List<Interpretation> readings = Stream.of(
-                        tapped().stream(),
-                        ofFeatures.stream().filter(command -> !isPhrase(command)),
-                        dictated().stream(),
-                        WorkCommandReader.read(message, situation).stream(),
-                        chosenOption().stream(),
-                        ofFeatures.stream().filter(ExactCommands::isPhrase))
-                .flatMap(commands -> commands)
-                .map(Interpretation::exact)
-                .toList();
-        return Stream.concat(readings.stream(), typed().stream()).toList();
-    }
-
-    /** 报名 asks for the list of activities only if it answers no invitation. */
-    private static boolean isPhrase(Command command) {
-        return command instanceof GeneralCommand.Feature feature
-                && feature.trigger() == GeneralCommand.Feature.Trigger.PHRASE;
-    }
-
-    private Optional<Command> tapped() {
+    Optional<Command> tapped() {
         Matcher rating = TAPPED_RATING.matcher(message.tap());
         if (rating.matches()) {
             return Optional.of(new GeneralCommand.TapRating(rating.group(1), Integer.parseInt(rating.group(2))));
@@ -104,7 +73,7 @@ public record ExactCommands(Situation situation, Message message) {
                 .toList();
     }
 
-    private List<Command> dictated() {
+    List<Command> dictated() {
         return featureQuestions().stream()
                 .filter(question -> question.question().type() == ChatQuestion.Type.DICTATION)
                 .<Command>map(question -> GeneralCommand.AnswerFeature.inWords(question, message.text()))
@@ -112,7 +81,7 @@ public record ExactCommands(Situation situation, Message message) {
     }
 
     /** Finds the feature's question of which the text is just an option. One that the text mentions comes first. */
-    private Optional<Command> chosenOption() {
+    Optional<Command> chosenOption() {
         String text = message.text();
         List<OpenQuestion.OfFeature> open = featureQuestions();
         boolean mentionsOne = open.stream()
@@ -156,24 +125,8 @@ public record ExactCommands(Situation situation, Message message) {
                                         && message.alarm().isEmpty()));
     }
 
-    private List<Interpretation> typed() {
-        ExactTicketCommands tickets = new ExactTicketCommands(situation, message);
-        return new ScheduleBuilder(situation, message)
-                .exact()
-                .or(this::otherMatter)
-                .map(Interpretation::exact)
-                .or(tickets::withdrawal)
-                .or(() -> new RepairReader(situation, message).read().map(Interpretation::exact))
-                .or(() -> started().map(Interpretation::exact))
-                .map(List::of)
-                .or(() -> navigation().map(command -> List.of(Interpretation.exact(command))))
-                .or(tickets::ratingOrNumber)
-                .or(() -> bareAnswer().or(this::wordless).map(command -> List.of(Interpretation.exact(command))))
-                .orElse(List.of());
-    }
-
     /** At the question whether it is a neighbour's matter, 另一件事 is the answer. */
-    private Optional<Command> otherMatter() {
+    Optional<Command> otherMatter() {
         if (!situation.texts().isListed(Repair.OTHER_MATTER, message.text())
                 || situation
                         .openAlarm()
@@ -189,7 +142,7 @@ public record ExactCommands(Situation situation, Message message) {
     }
 
     /** In a dialog, only a phrase of a script that may interrupt counts. Any other may be the answer. */
-    private Optional<Command> started() {
+    Optional<Command> started() {
         Script script = situation.scripts().startedBy(message.written()).orElse(null);
         if (script == null) {
             return Optional.empty();
@@ -224,7 +177,7 @@ public record ExactCommands(Situation situation, Message message) {
                 .orElseGet(() -> new EmergencyBuilder(situation, message).alarm(message.alarm(), message.text()));
     }
 
-    private Optional<Command> navigation() {
+    Optional<Command> navigation() {
         Predicate<String> says =
                 command -> situation.scripts().standardReplies().isCommand(command, message.text());
         OpenQuestion.OfDialog asked = situation.dialogQuestion().orElse(null);
@@ -257,7 +210,7 @@ public record ExactCommands(Situation situation, Message message) {
     }
 
     /** An assignee who is asked about the work can write anything, also about a fire. */
-    private Optional<Command> bareAnswer() {
+    Optional<Command> bareAnswer() {
         Input.Words words = message.words();
         return situation
                 .dialogQuestion()
@@ -297,7 +250,7 @@ public record ExactCommands(Situation situation, Message message) {
                 || (asked.slot().type() == ValueType.FLAG && (YesNo.isYes(text) || YesNo.isNo(text)));
     }
 
-    private Optional<Command> wordless() {
+    Optional<Command> wordless() {
         if (MessageText.hasWords(message.written())) {
             return Optional.empty();
         }

@@ -37,6 +37,11 @@ public record Interpretation(List<Command> commands, double probability, List<La
         return !commands.isEmpty() && commands.get(0).mayDecline();
     }
 
+    /** Returns whether an exact reading surely applies, so that no guess is needed. */
+    public static boolean isSettledBy(List<Interpretation> readings) {
+        return readings.stream().takeWhile(Interpretation::isExact).anyMatch(reading -> !reading.mayDecline());
+    }
+
     public boolean isExact() {
         return labels.isEmpty();
     }

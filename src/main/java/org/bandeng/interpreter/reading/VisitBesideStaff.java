@@ -1,7 +1,5 @@
 package org.bandeng.interpreter.reading;
 
-import java.util.List;
-import java.util.function.Function;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
@@ -13,12 +11,8 @@ import org.bandeng.nlu.time.VisitTimeReader;
  */
 public record VisitBesideStaff(Situation situation, Message message) {
 
-    /**
-     * Returns the situation in which to interpret the message: without the staff if it is about a time that has been named.
-     *
-     * @param model reads the message in a situation, the best reading first
-     */
-    public Situation toInterpretIn(Function<Situation, List<Interpretation>> model) {
+    /** Returns the situation in which to interpret the message: without the staff if it is about a time that has been named. */
+    public Situation toInterpretIn() {
         if (!situation.sender().withStaff()
                 || situation.reported().stream()
                         .noneMatch(ticket -> ticket.visit().hasTime())) {
@@ -33,7 +27,7 @@ public record VisitBesideStaff(Situation situation, Message message) {
         // After a clerk's message, a bare yes or no answers the clerk.
         boolean aboutVisit = !YesNo.isYes(text)
                 && !YesNo.isNo(text)
-                && model.apply(alone).stream()
+                && LearnedInterpreter.shipped().read(alone, message).stream()
                         .limit(1)
                         .flatMap(best -> best.labels().stream())
                         .anyMatch(ScheduleBuilder::isAboutVisit);

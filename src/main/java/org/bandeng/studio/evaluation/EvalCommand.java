@@ -24,7 +24,6 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.learned.LabelledTurn;
-import org.bandeng.interpreter.reading.LearnedInterpreter;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.studio.StoryFile;
@@ -157,7 +156,7 @@ public final class EvalCommand implements Callable<Integer> {
         DialogRelease release = DialogRelease.read(folder);
         PlaceDirectory directory = places != null ? FileDirectory.read(places) : FileDirectory.demo();
         MessageReader reader = new MessageReader(release.understanding(), directory, null, StoryFile.NOW);
-        return TurnScores.of(labelled, release, reader, LearnedInterpreter.shipped());
+        return TurnScores.of(labelled, release, reader);
     }
 
     private void measureClustering(Map<String, Object> report) throws IOException {

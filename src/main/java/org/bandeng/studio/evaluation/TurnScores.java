@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.conversation.Plan;
 import org.bandeng.conversation.correction.CommandSummary;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
@@ -28,9 +27,7 @@ import org.bandeng.interpreter.learned.LabelledTurn;
 import org.bandeng.interpreter.learned.Labeller;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
-import org.bandeng.interpreter.reading.ExactCommands;
-import org.bandeng.interpreter.reading.Interpretation;
-import org.bandeng.interpreter.reading.LearnedInterpreter;
+import org.bandeng.interpreter.reading.Recognizer;
 import org.bandeng.publishing.DialogRelease;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +49,7 @@ public final class TurnScores {
     private TurnScores() {}
 
     /** Returns the shares of right readings and right decisions, and the messages of each kind of mistake. */
-    public static Map<String, Object> of(
-            List<LabelledTurn> turns, DialogRelease release, MessageReader anonymous, LearnedInterpreter interpreter) {
+    public static Map<String, Object> of(List<LabelledTurn> turns, DialogRelease release, MessageReader anonymous) {
         Map<String, List<String>> mistakes = new LinkedHashMap<>();
         Stream.of("harmfulCommands", "lostReports", "missedEmergencies", "needlessQuestions", "wrong", WRONG_DECISIONS)
                 .forEach(name -> mistakes.put(name, new ArrayList<>()));
@@ -62,11 +58,12 @@ public final class TurnScores {
             Situation situation =
                     reader.mask(turn.situation().toSituation(release.scripts(), release.notices(), reader));
             Message message = Message.read(reader, turn.message(), "", release.scripts(), situation.dialog());
-            List<Label> best = interpreter.labeller().labels(situation, message, 0.002).stream()
+            List<Label> best = Labeller.shipped().labels(situation, message, 0.002).stream()
                     .findFirst()
                     .map(Labeller.Reading::labels)
                     .orElse(List.of());
-            Decision decision = decision(situation, message, interpreter);
+            Decision decision =
+                    new CommandPolicy(situation, message, Recognizer.read(situation, message, List.of())).decide();
             Set<String> decided = meanings(
                     CommandSummary.of(decision, release.scripts()).stream().map(command -> command.label("")));
             if (turn.readings().stream().noneMatch(right -> decided.equals(meanings(right.stream())))) {
@@ -88,15 +85,6 @@ public final class TurnScores {
 
     private static double shareWithout(@Nullable List<String> mistakes, List<LabelledTurn> turns) {
         return 1 - (double) Objects.requireNonNull(mistakes).size() / Math.max(1, turns.size());
-    }
-
-    /** Decides as the bot does: exact commands come first, and every rule runs. */
-    private static Decision decision(Situation situation, Message message, LearnedInterpreter interpreter) {
-        List<Interpretation> readings = new ArrayList<>(new ExactCommands(situation, message).read(List.of()));
-        if (!Plan.isSettledBy(readings)) {
-            readings.addAll(interpreter.read(situation, message));
-        }
-        return new CommandPolicy(situation, message, readings).decide();
     }
 
     /** A decision's commands have other kinds and another order than labels, so only the verb and the ticket count. */

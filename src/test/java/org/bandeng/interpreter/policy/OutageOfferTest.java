@@ -10,9 +10,9 @@ import org.bandeng.interpreter.ForcedReadings;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.DialogCommand;
-import org.bandeng.interpreter.reading.ExactCommands;
 import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.interpreter.reading.OutageOffer;
+import org.bandeng.interpreter.reading.Recognizer;
 import org.bandeng.notification.ChatQuestion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +50,9 @@ class OutageOfferTest {
         Situation situation = turn.situation()
                 .withQuestions(
                         List.of(new OpenQuestion.OfFeature(offer, OpenQuestion.Recency.ADJACENT, Duration.ZERO)));
-        List<Interpretation> exact = new ExactCommands(situation, turn.message()).read(List.of());
+        List<Interpretation> exact = Recognizer.read(situation, turn.message(), List.of()).stream()
+                .filter(Interpretation::isExact)
+                .toList();
         return (DialogCommand.Start) new CommandPolicy(situation, turn.message(), exact)
                 .decideInOrder()
                 .get(0)

@@ -11,7 +11,8 @@ import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.TopicAnswer;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.reading.ExactCommands;
+import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.Recognizer;
 import org.bandeng.notification.ChatQuestion;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,7 +95,8 @@ class PlainAnswersTest {
                         List.of(new OpenQuestion.OfFeature(question, OpenQuestion.Recency.ADJACENT, Duration.ZERO)))
                 .withLatest(new Situation.Latest("", question, true, Duration.ZERO, "", List.of()));
         return Stream.concat(
-                        new ExactCommands(situation, bare.message()).read(List.of()).stream(),
+                        Recognizer.read(situation, bare.message(), List.of()).stream()
+                                .filter(Interpretation::isExact),
                         new ForcedReadings(situation, bare.message())
                                 .readings().stream().flatMap(guess -> Stream.of(guess, guess.withChosen(true))))
                 .flatMap(reading ->

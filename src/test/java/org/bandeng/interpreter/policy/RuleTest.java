@@ -8,10 +8,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.data.Coded;
 import org.bandeng.interpreter.ForcedReadings;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.reading.Interpretation;
+import org.bandeng.interpreter.reading.Recognizer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,17 +26,41 @@ class RuleTest {
     private static final String LAMP =
             "'tickets':[{'ref':'t1','script':'lighting','words':'楼道灯坏了','place':'3号楼2单元','told':'2m'}]";
 
-    /** With {@code -Dupdate.docs=true} it writes the table. */
     @Test
     void theManualListsTheRulesInOrder() throws IOException {
         ResourceBundle english = ResourceBundle.getBundle("messages", Locale.ENGLISH);
-        String table = Stream.of(Rule.values())
-                .map(rule -> "| `%s` | %s |\n".formatted(rule.code(), english.getString("rule." + rule.code())))
-                .collect(Collectors.joining("", "| Rule | Purpose |\n| --- | --- |\n", "\n"));
+        assertListed("Rule", Rule.values(), rule -> english.getString("rule." + rule.code()));
+    }
+
+    @Test
+    void theManualListsTheSubjectsInOrder() throws IOException {
+        assertListed("Subject", Subject.Kind.values(), commentsIn("Subject.java"));
+    }
+
+    @Test
+    void theManualListsTheRecognizersInOrder() throws IOException {
+        assertListed("Recognizer", Recognizer.values(), commentsIn("reading/Recognizer.java"));
+    }
+
+    private static Function<Coded, String> commentsIn(String file) throws IOException {
+        String source = Files.readString(Path.of("src/main/java/org/bandeng/interpreter", file));
+        return constant -> Pattern.compile("/\\*\\* (.*) \\*/\\s+" + constant + "\\b")
+                .matcher(source)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    /** With {@code -Dupdate.docs=true} it writes the table. */
+    private static void assertListed(String heading, Coded[] rows, Function<Coded, String> purpose) throws IOException {
+        String head = "| " + heading + " | Purpose |\n";
+        String table = Stream.of(rows)
+                .map(row -> "| `%s` | %s |\n".formatted(row.code(), purpose.apply(row)))
+                .collect(Collectors.joining("", head + "| --- | --- |\n", "\n"));
         Path page = Path.of("docs/reference/rules.md");
         if (Boolean.getBoolean("update.docs")) {
-            Files.writeString(
-                    page, Files.readString(page).replaceFirst("\\| Rule \\| Purpose \\|\n(\\|.*\n)*\n", table));
+            Files.writeString(page, Files.readString(page).replaceFirst(Pattern.quote(head) + "(\\|.*\n)*\n", table));
         }
         assertThat(Files.readString(page)).contains(table);
     }

@@ -1,60 +1,27 @@
 package org.bandeng.interpreter.policy;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.bandeng.dialog.Input;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.NewMatter;
-import org.bandeng.interpreter.clause.QuestionReader;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 
-/**
- * Keeps words with the feature's message that is their subject. A question is put to the feature first, then to the office's
- * knowledge. What is left becomes a note. A feature that takes no notes declines, and the usual decision runs.
- */
-record FeatureSubject(Turn turn, Clause said, Subject.OfFeature subject) {
+/** Tells whether words stay with a feature's message, such as an announcement or a request to move a car. */
+record FeatureEvidence(Turn turn, Clause said, Subject.OfFeature subject) {
 
-    static Turn apply(Turn turn) {
-        return turn.subject() instanceof Subject.OfFeature about
-                        && !about.question().isAboutTopic()
-                        && !turn.takesOffer()
-                        && !turn.readings().isSettled()
-                        && turn.decision() instanceof Decision.Execute
-                ? new FeatureSubject(turn, turn.said(), about).withAttempts()
-                : turn;
+    boolean stays(Decision usual) {
+        return usual instanceof Decision.Execute
+                && turn.message().alarm().isEmpty()
+                && !said.announcesMatter()
+                && usual.all(this::stays);
     }
 
-    private Turn withAttempts() {
-        Decision usual = turn.decision();
-        if (!turn.message().alarm().isEmpty()
-                || said.announcesMatter()
-                || !usual.all(this::stays)
-                || new QuestionReader(turn.situation(), said)
-                        .read().stream().anyMatch(asked -> asked.topic().isAboutOffice())) {
-            return turn;
-        }
-        List<Decision> attempts = new ArrayList<>(turn.attempts());
-        if (said.isQuestion()) {
-            attempts.add(toFeature(GeneralCommand.Feature.QUESTION));
-        }
-        // 要钱吗 is about the subject, and not about what a repair costs.
-        if (usual.all(FeatureSubject::asks) && QuestionReader.namesSomething(said)) {
-            attempts.add(Decision.of(new GeneralCommand.AnswerIfKnown(said.text())));
-        }
-        attempts.add(toFeature(GeneralCommand.Feature.NOTE));
-        return turn.withAttempts(attempts);
-    }
-
-    private Decision toFeature(String ending) {
-        return Decision.of(GeneralCommand.Feature.about(subject.question(), ending, said.text()));
-    }
-
-    private static boolean asks(Command command) {
+    static boolean asks(Command command) {
         return command.is(GeneralCommand.Ask.class, GeneralCommand.AnswerQuestions.class);
     }
 

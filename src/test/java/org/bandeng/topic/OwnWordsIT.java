@@ -12,6 +12,8 @@ import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Residents who know no command take part in topics and mediations. */
 @Tag(Tags.SLOW)
@@ -46,6 +48,17 @@ class OwnWordsIT extends TownStories {
         li.says("公开");
         assertThat(publicText(topic)).contains("冰屁股");
         assertThat(li.says("花廊的路灯坏了")).contains("编号");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"换成木椅|修好铁椅|不换, 下午的会我参加", "上午锻炼|下午锻炼, 下午的会我参加", "装在楼下|不装, 下午的会我来不了"})
+    void anAnswerToTheInvitationIsNoChoiceInItsPoll(String options, String words) throws Exception {
+        TestResident li = livingAt("5号楼1单元101");
+        String topic = meeting("options=" + options.replace('|', '\n'));
+        hears(li, "想听您的意见");
+
+        assertThat(li.says(words)).contains("我来开会", "不来开会");
+        assertThat(publicText(topic)).contains("收到 0 票");
     }
 
     @Test

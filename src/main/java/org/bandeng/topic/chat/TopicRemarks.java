@@ -66,12 +66,21 @@ class TopicRemarks {
         if (said.asks() && answer.likely().isEmpty()) {
             return askedInPoll(said, voted, answer.takesSide() || (voted && answer.isOnTopic()));
         }
-        if (!answer.isOnTopic()
-                && answer.likely().isEmpty()
-                && (said.topic.chairId() != null || meetings.mayAnswer(said.topic, said.words, said.context))) {
+        if (isAboutMeeting(said, answer)) {
             return withoutPoll(said);
         }
         return opinionInPoll(said, poll, voted, answer);
+    }
+
+    /** One clause that answers the invitation is no opinion, although 下午的会我参加 may share a word with an option. */
+    private boolean isAboutMeeting(Said said, TopicAnswer answer) {
+        boolean replies = meetings.mayAnswer(said.topic, said.words, said.context);
+        return answer.isOnTopic() || answer.likely().isPresent()
+                ? replies
+                        && Clauses.of(said.words).size() == 1
+                        && !answer.takesSide()
+                        && answer.chosen().isEmpty()
+                : replies || said.topic.chairId() != null;
     }
 
     private Mono<Notice> opinionInPoll(Said said, Poll poll, boolean voted, TopicAnswer answer) {

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.command.FeatureQuestions;
 import org.bandeng.conversation.history.Transcript;
@@ -26,7 +27,18 @@ class SituationLoader {
     private final Clock clock;
 
     Mono<Situation> load(MessageContext context) {
-        return handover.isWithStaff(context).flatMap(withStaff -> load(context, withStaff));
+        return handover.isWithStaff(context)
+                .flatMap(withStaff -> load(context, withStaff))
+                .flatMap(loaded -> withClerk(loaded, context));
+    }
+
+    /** A clerk's question outlasts their lease of the conversation, because the resident may answer hours later. */
+    private Mono<Situation> withClerk(Situation loaded, MessageContext context) {
+        return Mono.justOrEmpty(lastSurvey(loaded.tickets())
+                        .filter(any -> context.resident().isWithStaff()))
+                .flatMap(asked -> transcript.staffWroteSince(context.sender(), asked))
+                .map(wrote -> loaded.withSender(loaded.sender().withClerkSinceSurvey(wrote)))
+                .defaultIfEmpty(loaded);
     }
 
     private Mono<Situation> load(MessageContext context, boolean withStaff) {
@@ -40,14 +52,19 @@ class SituationLoader {
 
     /** A survey, a list of tickets or a question from staff may be newer than a feature's question. */
     private Instant lastOtherQuestion(MessageContext context, boolean withStaff, List<KnownTicket> known) {
-        return withStaff || !context.before().shown().isEmpty()
+        boolean clerk = withStaff
+                || (context.resident().isWithStaff() && context.before().passedOnAt() == null);
+        return clerk || !context.before().shown().isEmpty()
                 ? Instant.MAX
-                : known.stream()
-                        .map(KnownTicket::surveyed)
-                        .filter(Objects::nonNull)
-                        .map(age -> clock.instant().minus(age))
-                        .max(Comparator.naturalOrder())
-                        .orElse(Instant.MIN);
+                : lastSurvey(known).orElse(Instant.MIN);
+    }
+
+    private Optional<Instant> lastSurvey(List<KnownTicket> known) {
+        return known.stream()
+                .map(KnownTicket::surveyed)
+                .filter(Objects::nonNull)
+                .map(age -> clock.instant().minus(age))
+                .max(Comparator.naturalOrder());
     }
 
     private Mono<Boolean> isConfirmable(MessageContext context) {

@@ -54,6 +54,8 @@ public final class RatingParser {
 
     private static final String PAUSE = "[\\s，,。.！!、~～]{1,3}";
 
+    private static final TextPattern UNIT = TextPattern.compile(POINTS + "(?![钟期])|满意|[好差]评|[⭐★🌟]");
+
     /** A rating before or after a comment. 不满意 does not count after it, because a new complaint may end so. */
     private static final List<TextPattern> WITH_COMMENT = List.of(
             TextPattern.compile(
@@ -136,6 +138,11 @@ public final class RatingParser {
     /** Returns whether a text names more than one score. */
     public static boolean namesSeveral(String words) {
         return ANYWHERE.matcher(words).results().count() > 1;
+    }
+
+    /** Returns whether the words say in points, stars or a caption of the survey that they rate something. */
+    public static boolean hasUnit(String words) {
+        return UNIT.occursIn(words);
     }
 
     /** Returns the comment after the rating, or an empty string. */

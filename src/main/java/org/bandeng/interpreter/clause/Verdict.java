@@ -50,4 +50,14 @@ public record Verdict(Clause said) {
     private static boolean mayNotKnow(Clause clause) {
         return clause.has(Cue.NOT_YET) || AnswerPatterns.isUnknown(clause.text());
     }
+
+    /** Returns whether the words can only be a rating, as 2分 and 不满意 are and a bare 2 is not. */
+    public boolean isWordedAsRating() {
+        return RatingParser.hasUnit(said.text());
+    }
+
+    /** Returns whether the words would answer any question. */
+    public boolean isBareAnswer() {
+        return YesNo.of(said.text()).isAnswer() || AnswerPatterns.ordinal(said.text()) > 0;
+    }
 }

@@ -22,6 +22,7 @@ public enum Rule implements Coded {
     PLAIN_ANSWER(Scope.ALL, PlainAnswers::new, PlainAnswers::apply),
     THRESHOLD(Scope.GUESS, ThresholdRule::new, ThresholdRule::apply),
     STATED_RATING(Scope.GUESS, StatedRating::new, StatedRating::apply),
+    CLERKS_ANSWER(Scope.ALL, ClerksAnswer::new, ClerksAnswer::apply),
     CONFIRMATION(Scope.ALL, ConfirmationRules::new, ConfirmationRules::confirm),
     WHICH_TICKET(Scope.ALL, ConfirmationRules::new, ConfirmationRules::whichTicket),
     MERGE(Scope.GUESSED_MATTER, SeveralTickets::new, SeveralTickets::merge),

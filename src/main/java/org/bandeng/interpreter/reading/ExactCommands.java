@@ -24,6 +24,7 @@ import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.TopicAnswer;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Repair;
 import org.bandeng.notification.ChatQuestion;
@@ -43,12 +44,31 @@ public record ExactCommands(Situation situation, Message message) {
     Optional<Command> tapped() {
         Matcher rating = TAPPED_RATING.matcher(message.tap());
         if (rating.matches()) {
-            return Optional.of(new GeneralCommand.TapRating(rating.group(1), Integer.parseInt(rating.group(2))));
+            int score = Integer.parseInt(rating.group(2));
+            // A second tap soon after the first one corrects it.
+            return situation
+                    .ticket(rating.group(1))
+                    .filter(ticket -> ticket.rated() && ticket.surveyed() == null)
+                    .<Command>map(ticket -> new FollowUpCommand.Rate(ticket, score, true, "", message.words()))
+                    .or(() -> Optional.of(new GeneralCommand.TapRating(rating.group(1), score)));
         }
         if (message.tap().startsWith("answer:") && situation.dialog().top() != null) {
             return Optional.of(new DialogCommand.Answer(message.words()));
         }
         return ofId(message.tap(), GeneralCommand.Feature.Trigger.TAP);
+    }
+
+    /** An id with a colon names a question. A button of the account's menu names a script, and is read like its phrase. */
+    Optional<Command> outdatedTap() {
+        return message.tap().contains(":")
+                        && message.alarm().isEmpty()
+                        && situation
+                                .scripts()
+                                .startedBy(message.written())
+                                .filter(Script::opensTicket)
+                                .isEmpty()
+                ? Optional.of(new GeneralCommand.Inform("tap-outdated"))
+                : Optional.empty();
     }
 
     /** Reads the id of a feature's button or QR code: NAME:NUMBER or NAME:NUMBER:WORDS. */
@@ -67,7 +87,6 @@ public record ExactCommands(Situation situation, Message message) {
 
     private List<OpenQuestion.OfFeature> featureQuestions() {
         return situation.questions().stream()
-                .filter(question -> !message.tap().contains(":"))
                 .filter(OpenQuestion.OfFeature.class::isInstance)
                 .map(OpenQuestion.OfFeature.class::cast)
                 .toList();

@@ -22,6 +22,8 @@ public enum Recognizer implements Coded {
     CODE(heard -> heard.ofFeatures(Trigger.EXACT)),
     /** The commands and tap ids of earlier releases keep their meaning. */
     ALIAS(heard -> heard.ofFeatures(Trigger.ALIAS)),
+    /** A tap that nothing has taken is outdated. Its caption answers no other question. */
+    OUTDATED_TAP(heard -> exact(heard.exact().outdatedTap())),
     /** While somebody takes minutes, every message is an entry. */
     DICTATION(heard -> exact(heard.exact().dictated())),
     /** A colleague gives an exact command about a job, such as 接单 1013. */

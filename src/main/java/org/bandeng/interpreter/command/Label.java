@@ -56,6 +56,12 @@ public record Label(
         return verb == Verb.UNCLEAR && kind.equals("salutation");
     }
 
+    /** Returns whether the sender says that they have left the community. */
+    @JsonIgnore
+    public boolean isMoveAway() {
+        return verb == Verb.SET_HOME && kind.equals("away");
+    }
+
     /** Returns whether it is a greeting, thanks or other talk that wants nothing done. */
     @JsonIgnore
     public boolean isSmallTalk() {

@@ -3,98 +3,74 @@ package org.bandeng.interpreter.policy;
 import java.util.List;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
-import org.bandeng.interpreter.clause.Departure;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
-import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.notification.ChatQuestion;
+import org.bandeng.interpreter.command.Label;
 
 /** Asks somebody who seems to have left the community whether that is so. Other matters in their message take their course. */
-record MoveAwayRule(Turn turn, Situation situation, Decision decision) {
+record MoveAwayRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
-    static Turn apply(Turn turn) {
-        MoveAwayRule rule = new MoveAwayRule(turn, turn.situation(), turn.decision());
-        Departure departure = new Departure(turn.said());
-        if (!rule.suffices(departure.evidence()) || rule.hasOtherOwner()) {
+    MoveAwayRule(Turn turn) {
+        this(turn, turn.situation(), turn.said(), turn.decision());
+    }
+
+    Turn apply() {
+        // A resident can answer only one question, so one about danger or a ticket stays.
+        if (!(decision instanceof Decision.Execute) || hasOtherOwner() || !seemsGone()) {
             return turn;
         }
-        return departure
-                .rest()
-                .map(rule::askBeside)
-                .orElseGet(() -> rule.ask(rule.decision.commands().stream()
-                        .filter(MoveAwayRule::isPersonal)
-                        .toList()));
+        Confirmation question = Confirmation.of(Confirmation.Kind.MOVE_AWAY, List.of(), said.text());
+        return turn.withAttempts(List.of()).withDecision(new Decision.Confirm(otherMatters(), question));
     }
 
-    private boolean suffices(Departure.Evidence evidence) {
-        return switch (evidence) {
-            case NONE -> false;
-            case ELSEWHERE -> isAboutHome();
-            // Beside a ticket, it is more likely the clutter that is gone.
-            case NO_SUBJECT ->
-                isAboutHome()
-                        || (!situation.sender().staff()
-                                && !turn.isAsked()
-                                && !turn.withStaff()
-                                && !decision.has(GeneralCommand.AnswerFeature.class)
-                                && !(turn.subject() instanceof Subject.OfTicket)
-                                && !decision.asks(Confirmation.Kind.SOLVED));
-            case STATED -> true;
-        };
-    }
-
-    private boolean isAboutHome() {
-        return situation.isAskedBy("address")
-                || turn.readings()
-                        .best()
-                        .filter(best -> new Decision.Execute(best.commands())
-                                .any(command -> command instanceof GeneralCommand.SetHome || stopsNotices(command)))
-                        .isPresent();
+    /** Beside a ticket, 搬走了 is more likely about the clutter, so the model decides. */
+    private boolean seemsGone() {
+        boolean idle = turn.subject() == null
+                && !turn.withStaff()
+                && !situation.sender().staff();
+        return (idle && (said.isListed("move-away") || said.probability(Label::isMoveAway) >= Thresholds.LIKELY))
+                || turn.readings().shareOf(Label::isMoveAway) >= Thresholds.LIKELY;
     }
 
     /** Danger comes first, a colleague carries things off, and minutes and statements may hold any words. */
     private boolean hasOtherOwner() {
         return turn.subjects().isTaken()
                 || decision.has(EmergencyCommand.class, GeneralCommand.Work.class)
-                || decision.asks(Confirmation.Kind.DANGER, Confirmation.Kind.STILL_DANGER, Confirmation.Kind.WORK)
                 || decision.each(GeneralCommand.AnswerFeature.class)
-                        .map(answer -> answer.question().type())
-                        .anyMatch(List.of(ChatQuestion.Type.DICTATION, ChatQuestion.Type.STATEMENTS)::contains);
+                        .anyMatch(answer -> answer.question().continuous());
     }
 
-    /** A resident can answer only one question, so one about a ticket stays. Words that no command takes reach a person. */
-    private Turn askBeside(Clause rest) {
-        if (!(decision instanceof Decision.Execute)) {
-            return turn;
-        }
+    /** Words that may say more, but have no command of their own, reach a person. */
+    private List<Command> otherMatters() {
+        boolean several =
+                turn.readings().best().filter(best -> best.labels().size() > 1).isPresent();
+        boolean saysMore = said.isQuestion() || said.statesFault() || !said.isChat();
         List<Command> kept = decision.commands().stream()
-                .filter(command -> serves(command, rest))
+                .filter(command -> isPersonal(command) || ((several || saysMore) && !isAboutMove(command)))
                 .toList();
-        return ask(kept.isEmpty() ? List.of(new GeneralCommand.PassOn("move-away-passed-on")) : kept);
+        return kept.isEmpty() && (saysMore || !said.parts().stream().allMatch(MoveAwayRule::onlyTakesLeave))
+                ? List.of(new GeneralCommand.PassOn("move-away-passed-on"))
+                : kept;
     }
 
-    private boolean serves(Command command, Clause rest) {
-        if (command.is(GeneralCommand.SetHome.class, GeneralCommand.PassOn.class)
-                || stopsNotices(command)
-                || turn.isSmallTalk(command)) {
-            return false;
-        }
-        if (command instanceof DialogCommand && !turn.startsReport(command) && turn.isAsked()) {
-            return !situation.isAskedBy("address");
-        }
-        return isPersonal(command)
-                || command.is(
-                        FollowUpCommand.class,
-                        GeneralCommand.Inform.class,
-                        GeneralCommand.Feature.class,
-                        GeneralCommand.AnswerFeature.class)
-                || rest.isQuestion()
-                || rest.statesFault()
-                || rest.problem().filter(Clause.Problem::isConcrete).isPresent();
+    private static boolean onlyTakesLeave(Clause part) {
+        return part.probability(label -> label.isMoveAway()
+                        || label.isSmallTalk()
+                        || label.isSalutation()
+                        || label.kind().equals("announcement-stop"))
+                >= Thresholds.LIKELY;
+    }
+
+    private boolean isAboutMove(Command command) {
+        return command.is(GeneralCommand.Unclear.class, GeneralCommand.SetHome.class, GeneralCommand.PassOn.class)
+                || turn.isSmallTalk(command)
+                || (command instanceof DialogCommand && situation.isAskedBy("address") && !turn.startsReport(command))
+                || (command instanceof GeneralCommand.Feature feature
+                        && feature.name().equals("announcement-stop"));
     }
 
     private static boolean isPersonal(Command command) {
@@ -102,16 +78,5 @@ record MoveAwayRule(Turn turn, Situation situation, Decision decision) {
                 GeneralCommand.RequestPerson.class,
                 GeneralCommand.SetContact.class,
                 GeneralCommand.MessageToStaff.class);
-    }
-
-    private static boolean stopsNotices(Command command) {
-        return command instanceof GeneralCommand.Feature feature
-                && feature.name().equals("announcement-stop");
-    }
-
-    private Turn ask(List<Command> before) {
-        Confirmation question = Confirmation.of(
-                Confirmation.Kind.MOVE_AWAY, List.of(), turn.said().text());
-        return turn.withAttempts(List.of()).withDecision(new Decision.Confirm(before, question));
     }
 }

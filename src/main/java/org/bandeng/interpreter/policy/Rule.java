@@ -58,7 +58,7 @@ public enum Rule implements Coded {
     OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
     UNKNOWN_WORDS(Scope.ALL, turn -> turn.withDecision(new UnknownWords(turn).apply())),
     UNSURE_WORDS(Scope.GUESSED_MATTER, turn -> turn.withDecision(new UnsureWords(turn).apply())),
-    MOVE_AWAY(Scope.GUESS, MoveAwayRule::apply),
+    MOVE_AWAY(Scope.GUESS, turn -> new MoveAwayRule(turn).apply()),
     ALARM_GUARD(Scope.ALL, AlarmGuard::apply);
 
     /** What a rule applies to. Only a rule for everything touches a decision that raises an alarm. */

@@ -299,7 +299,7 @@ public final class CommandBuilder {
                                         reports.unregistered(words).orElse(null) instanceof DialogCommand.Start start
                                                 ? start.request()
                                                 : words));
-                    case SET_HOME -> new GeneralCommand.SetHome(latestTicket(), withCorrectedPlace(words, null));
+                    case SET_HOME -> home(label, words);
                     case SET_CONTACT -> contact(words);
                     case REQUEST_PERSON -> new GeneralCommand.RequestPerson(words);
                     case RETURN_TO_BOT -> new GeneralCommand.ReturnToBot();
@@ -313,6 +313,13 @@ public final class CommandBuilder {
                                 label.kind(), GeneralCommand.Feature.Trigger.LEARNED, 0, words.text(), "", "");
                     default -> null;
                 });
+    }
+
+    /** No guess deletes an address. A rule asks the sender, and until then the words are only words. */
+    private Command home(Label label, Input.Words words) {
+        return label.isMoveAway()
+                ? new GeneralCommand.Unclear(words)
+                : new GeneralCommand.SetHome(latestTicket(), withCorrectedPlace(words, null));
     }
 
     /** 不是灯 是门禁 starts the other script. Any other correction is one of an answer. */

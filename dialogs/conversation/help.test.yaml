@@ -92,4 +92,4 @@ stories:
   - case: 也许不会中文
     turns:
       - resident: help
-        bot: [/您可以这样用我/, /write in English/]
+        bot: [/^Here is how I can help/, /call 119/]

@@ -19,7 +19,7 @@ english-emergency-unaccepted: |-
   Sorry, none of our staff has taken ticket {ticket.number} yet. We keep trying, but do not wait for us.
   Our duty phone is {phone}.
 english-passed-on: I have asked our staff to read this. In an emergency, call 119 (fire), 120 (ambulance) or 110 (police).
-english-passed-on-too: Our staff will read it too. In an emergency, call 119 (fire), 120 (ambulance) or 110 (police).
+english-passed-on-too: Our staff will read it and answer you here.
 english-with-staff: Our staff can read this. In an emergency, do not wait for them, but call 119 (fire), 120 (ambulance) or 110 (police).
 english-passed-to-staff: Our staff can read this, and will answer here.
 english-still-with-staff: We have your messages. Our staff have not been able to answer yet.
@@ -45,6 +45,10 @@ english-titles: |-
   ev-charging/charging
   water-power-gas-heating/water and utilities
   property-mgmt/property management
+  security-fire/security and fire safety
+  road-drainage/roads and drains
+  policy-question/question
+  illegal-building/unauthorised building work
 # “小区和楼栋”里的名字或别名/英文叫法/别的英文叫法。从上往下，第一条合适的算数。
 english-places: |-
   充电棚/charging shed/charging shelter/bike shed/ebike shed/bike shelter/bicycle shed/scooter shed/charging area/scooter charging station/bike charging station/shed/bike charging/ebike charging/ebike shelter
@@ -60,6 +64,11 @@ english-places: |-
   地下车库/underground garage/underground/car park/carpark
   游乐场/playground
   篮球场/basketball court
+
+# 说的是楼的哪一处：中文/英文说法。在楼外的不问单元。
+english-spots: |-
+  楼道/stairs/stairwell/staircase/stairway/hallway/corridor/landing/lobby
+  旁边/outside/in front of/behind/near/next to/beside/between/opposite/entrance of/by building/by block/by bldg/by the/path/road/fire lane/lawn/pavement/sidewalk/garden/parked
 
 # 报了危险以后每条回话的第一句，是模型照 emergency-cards.yaml 写的，没有医生、消防员看过。{phone} 是心理援助热线。
 english-danger-general: "Call now: 119 (fire), 120 (ambulance) or 110 (police). Get to a safe place and take no risks."
@@ -86,6 +95,8 @@ english-danger-wound: Call 120 now. Press firmly on any bleeding except an eye, 
 english-danger-maternal-bleeding: Call 120 now. The mother should lie on her left side and keep warm. Use a pad, put nothing inside, and pull on nothing. Press only on a wound elsewhere.
 english-danger-illness: Call 120 now. No food, drink or driving. If somebody does not respond and is not breathing normally, push hard and fast on the centre of their chest.
 english-danger-missing: Call 110 now; there is no need to wait 24 hours. Leave one adult where they were last seen.
+english-standing: "If you have not done so yet: {text}"
+english-afterwards: If it starts again or you are unsure, keep away and call 119 (fire), 120 (ambulance) or 110 (police).
 english-helpline: Nobody should be alone with this. The helpline is {phone}.
 # 现场危险，又有人伤了、病了：跟在现场那一句后面。
 english-ambulance: Call 120 too.
@@ -100,9 +111,18 @@ english-first-aid-illness: If you safely can, push hard on the chest only if the
 # 下面是认得的英文说法，用 / 隔开，不分大小写；长的写在前面。
 # 看得出是英文的词。和拼音一样的（a、you、he、can）不要写。
 english-common-words: the/is/are/was/were/been/has/have/my/our/it/it's/I/I'm/we/there/this/that/and/of/to/in/on/at/for/with/from/not/please/what/what's/when/where/how/why/does/do/can't/don't/doesn't/isn't/will/be/ticket/tickets/yet
+# 整句话只有这些词才算。english-exact-X-words 和中文的 X-words 作用一样。
+english-exact-yes-words: yes/yeah/yep/y/yes please/correct/confirm/that's right
+english-exact-withdraw-words: cancel/cancel it/cancel ticket/cancel the ticket/cancel my ticket/please cancel/please cancel it/please cancel ticket/withdraw/withdraw it/withdraw ticket
+english-exact-abandon-words: cancel/cancel it/drop it
+english-exact-solved-words: fixed/it's fixed/it is fixed/solved/all good/close it
+english-exact-restore-words: restore/restore it/restore ticket/undo
+english-exact-all-words: both/all/all of them/both of them
+english-exact-danger-words: help/emergency/it's an emergency/please help/hurry
+english-exact-no-danger-words: no/nope/no danger/not an emergency/no emergency/it's not an emergency/nobody is hurt/no one is hurt/nobody is in danger/no one is in danger/everyone is fine/everyone is safe/false alarm/I'm fine/we're fine
+english-exact-other-matter-words: new problem/another problem/different problem/new issue/separate issue/separate problem/a separate problem/it's a separate problem/it's a different problem/new report
 # 只有这些词的话不改语言，也不登记。
 english-courtesy-words: thank you/very much/so much/a lot/got it/no problem/good morning/good afternoon/good evening/good night/well done/good job/great job/for your help/for the help/see you/I see/ok/okay/thanks/thx/cheers/very/good/great/nice/fine/perfect/cool/sure/yes/no/bye/goodbye/hello/hi/hey/help
-english-greeting-words: hello/hi/hey/help/good morning/good afternoon/good evening
 # 只有这些词的话还没说是什么事。
 english-opening-words: excuse me/is anyone there/anyone there/are you there/in English/I/I'd/we/would/like/want/need/have/to/a/an/the/report/repair/problem/issue/question/something/can/could/do/you/me/speak/English/please/there/get/check/any/is
 english-status-words: any news/any updates/any update/an update/what's happening/what is happening/what's going on with/how long/when will/when is someone/when are you/when can/is it fixed/is it done/has it been fixed/is anyone coming/is someone coming/still waiting/my tickets/my ticket/my report/my request/status/progress/update/news
@@ -110,20 +130,15 @@ english-person-words: real person/to a person/with a person/talk to someone/talk
 # 只说这些词，也是找人。
 english-staff-words: person/human/staff/agent/operator/manager/talk/connect/contact/transfer
 english-not-fixed-words: not fixed/isn't fixed/wasn't fixed/not been fixed/not repaired/not solved/not resolved/still broken/still not/still no/still doesn't/still does not/still isn't/still dark/still out/still off/still leaking/still leaks/still dripping/still flickering/still there/still blocked/broken again/broke again/leaking again/out again/not working again/stopped working again/nobody came/no one came
-english-score-words: out of 5/I'd give/I give/I rate/stars/star/points/score/rating/it/you/a
-english-praise-words: thanks/thank you/great/good/perfect/excellent/quick/fast/works/fixed/friendly
-english-contrast-words: but/however/though/although/except/still
 # 说有东西坏了。
 english-fault-words: broken/broke/not working/isn't working/doesn't work/does not work/not work/don't work/won't/stopped/out of order/out of service/is out/are out/leak/leaks/leaking/dripping/blocked/blocking/clogged/stuck/dead/damaged/flickering/overflowing/parked/no water/no hot water/no power/no light/no heating
-english-new-words: new problem/another problem/different problem/new issue/another issue/separate issue/different issue/new report/new ticket/another thing
+english-new-words: separate problem/new problem/another problem/different problem/new issue/another issue/separate issue/different issue/new report/new ticket/another thing
 english-also-words: also/broken too/out too/as well/same problem/same thing/same in/another/by the way
 english-correction-words: I meant/I mean/correction/wrong building/wrong unit/wrong address/my mistake/typo/not building/not in building/not unit/not room
 english-address-words: building/block/bldg/unit/room/flat/apartment/floor/east/west/south/north/gate/underground/garage/central/square/it's/it/is/in/at/the/no/not/sorry/oops/actually/should be
-english-time-words: today/tonight/yesterday/tomorrow/morning/afternoon/evening/days/week/weeks/last/ago/now/already/started/Monday/Tuesday/Wednesday/Thursday/Friday/Saturday/Sunday
-english-same-place-words: same place/same address/same building/same location
 # 没说地点时，用登记的住址。
-english-home-words: my flat/my apartment/my home/my room/my kitchen/my bathroom/my toilet/my door/my building/our flat/our apartment/our kitchen/our bathroom/our building/at home
-# 当天办的事。
+english-home-words: my flat/my apartment/my home/my room/my kitchen/my bathroom/my toilet/my sink/my tap/my shower/my radiator/my ceiling/my socket/my bedroom/my balcony/my door/my building/our flat/our apartment/our kitchen/our bathroom/our building/at home
+# “当天办”的单子之外，有这些词的也当天办。
 english-today-words: burst/flooded/flooding/gushing/pouring/sewage/no water/no power/no electricity/no heating/power cut/power outage/blackout/pitch dark/pitch black/completely dark/all the lights/fire lane/fire exit/blocking my car/blocked in/in my parking/in my spot/in my space/through the ceiling/from the ceiling/exposed wire/exposed wires/wheelchair/locked out/heating is not working/heating is off/heating is broken/radiators are cold
-# 也许有危险，或者是机器人办不了的事：照常记下，再请工作人员看，并告诉居民急救电话。
-english-worry-words: urgent/urgently/trapped/can't get out/cannot get out/hissing/rotten eggs/falling/melting/melted/swollen/knife/fight/fighting/threatening/threatened/bitten/bit/attacked/something is wrong/something wrong/wrong with my/my father/my mother/dad/mum/mom/grandma/grandpa/son/daughter/baby/child/toddler/fall/fuse box/him/her/he/she/he's/she's/hit/emergency/danger/dangerous/hurry/help me/help us/scared/hurt/injured/pain/sick/dizzy/blood/breathing/fell/fallen/smoke/burning/burnt/gas/shock/wire/wires/police/doctor/hospital/oxygen/screaming/die/dying/cancel/withdraw/never mind
+# 也许有人有危险：有这些词的话不当闲聊。
+english-worry-words: urgent/urgently/trapped/can't get out/cannot get out/hissing/rotten eggs/falling/melting/melted/swollen/knife/fight/fighting/threatening/threatened/bitten/bit/attacked/something is wrong/something wrong/wrong with my/my father/my mother/dad/mum/mom/grandma/grandpa/son/daughter/baby/child/toddler/fuse box/emergency/danger/dangerous/hurry/help me/help us/scared/hurt/injured/pain/sick/dizzy/blood/breathing/fell/fallen/smoke/burning/burnt/gas/shock/wire/wires/police/doctor/hospital/oxygen/screaming/die/dying

@@ -18,12 +18,7 @@ subjects:
   - 电梯紧急呼叫 对讲 警铃 求救
   - 电梯年检 年检 检验 过期
   - 电梯停不平 不平 平层 高出 低一
-english examples: [the lift is broken, the elevator is out of order, the lift is out of service, the elevator does not come, the lift doors do not close, the elevator door closes too fast,
-  the lift makes a loud noise, the elevator shakes, the lift jerks and shakes, the button in the lift does not light up, the buttons in the elevator do nothing, the elevator button is stuck,
-  the lift is stuck, "both elevators are down, we take the stairs", the lift does not stop level, the elevator display is blank, the display in the lift is wrong, the fan in the elevator is off,
-  the lift skips my floor, the elevator is slow, the lift does not read my card, the elevator jerks, the mirror in the lift is cracked, the handrail in the lift is loose,
-  the phone in the elevator is dead, the certificate in the elevator has expired, the alarm in the lift is silent, the screen in the elevator is off, the elevater skips floors, the elevater jolts,
-  the lift jolts and beeps overload, the lift shows overload]
+english examples: [the lift is broken, the elevator is out of order, the lift is out of service, the elevator does not come]
 steps:
   - ask: place
     accept: place

@@ -11,13 +11,7 @@ subjects:
   - 飞线充电 飞线 拉线 私拉
   - 充电位被占 占
   - 充电位不够 不够 太少 加装 增设
-english examples: [the charger is broken, the EV charger does not start, my e-bike does not charge, the charging station is offline, the charging pile shows an error, I paid but it is not charging,
-  the charging socket has no power, the charger took my money, the charging cable is damaged, I cannot charge my electric car, my scooter stopped charging, the QR code on the charger does not scan,
-  I scanned the QR code and nothing charges, the plug is stuck in the charger, the sockets in the charging shed are dead, an outlet in the charging shed is loose, the EV charging point is down,
-  my ebike battery was plugged in and is empty, the charger screen is blank, the charging port does not fill my battery, all chargers are off, the car charger stops, the ebike charging port is loose,
-  the app billed me for charging, the app shows the pile as offline, the connector does not release, the charging connector is bent, "plugged in all night, the battery is flat",
-  I cannot recharge my scooter, the recharge station is dead, the price per kWh is wrong, I got two kWh, the charger cuts the power, a socket at the charging area is dead,
-  a port at the ebike charging area is dead, the wallbox trips, my wallbox shows an error, the outlets in the bike shed are dead]
+english examples: [the charger is broken, the EV charger does not start, my e-bike does not charge, the charging station is offline]
 steps:
   - when: vague
     then:

@@ -33,6 +33,7 @@ subjects:
   - 晾衣架 晾衣 晒衣
   - 喷泉 喷水池
   - 反光镜 凸面镜 广角镜
+english examples: [swing chain snapped, stair handrail is coming off the wall, rusty spike sticking out of the bench, basketball hoop about to topple over]
 steps:
   - when: vague
     then:

@@ -6,6 +6,7 @@ owner: 社区服务中心
 start: [绿化]
 about: [树, 草, 绿化, 花]
 spreads: [飞絮, 虫害]
+english examples: [tree fell across the road, big branch snapped and is dangling, storm blew a tree onto a parked car, fallen tree blocking the east gate]
 steps:
   - when: vague
     then:

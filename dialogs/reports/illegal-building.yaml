@@ -5,6 +5,7 @@ purpose: 让城管和社区知道哪里、占了什么，保护反映的人。
 owner: 社区服务中心
 start: [违建, 占道]
 about: [违建, 占道, 搭建, 摆摊]
+english examples: [someone built a shed on our roof, neighbor bricked in the shared landing, ilegal structure in the courtyard, tin shack appeared by the north wall]
 steps:
   - when: vague
     then:

@@ -14,14 +14,7 @@ subjects:
   - 灯的开关 开关 面板
   - 壁灯 门柱
   - 彩灯 灯带 灯串
-english examples: [the light is broken, the stairwell light does not come on, the hallway lights are out, "no light on the stairs, it is dark", the corridor is completely dark, the street lamp is out,
-  a lamp keeps flickering, the lamps stay on all day, the bulb has blown, please replace the bulb, the light bulb is burnt out, the streetlight is dead, two streetlights are off,
-  the motion sensor light does not turn on, the lighting is too dim, the garage lights flicker, the light next to the lift is out, the lights in the car park are off, the ceiling light is blinking,
-  the lamp post is leaning, the lamppost is dark, a lamppost is flickering, the lightbulb is dead, we need a new lightbulb, the floodlight is dim, a floodlight is off,
-  "it is pitch black, I need a torch", "pitch dark, I use my flashlight", the light in the charging shed is broken, the fluorescent tube light buzzes, the tubelight is fused,
-  replace the fused tubelight, the ligth is off, no ligth, the lanterns are off, a lantern is unlit, "the path is unlit, total darkness", the landing is in darkness,
-  the spotlight shines into my window, "a spotlight shines all night, too bright", the LED light is too bright, the LED panel is flashing, the light switch is loose,
-  I clap and the sensor light stays off, I clap and stamp but it stays dark, it is pitch black after sunset, the lighting is off after sunset]
+english examples: [the light is broken, the hallway lights are out, the corridor is completely dark, the street lamp is out]
 steps:
   - ask: place
     accept: place

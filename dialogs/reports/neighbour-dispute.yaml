@@ -6,6 +6,7 @@ owner: 人民调解委员会
 start: [邻里纠纷, 调解]
 about: [纠纷, 调解, 邻居]
 # 这类工单默认保密：只能查看的账号和 Webhook 看不到内容和房号。
+english examples: [my neighbour keeps insulting me, had a big argument with next door, need a mediator for me and downstairs, roommate refuses to pay her share]
 steps:
   - when: vague
     then:

@@ -6,6 +6,7 @@ owner: 社区服务中心
 start: [噪音, 太吵了]
 about: [噪音, 吵, 声音, 响]
 spreads: [广场, 跳舞, 音响, 喇叭, 工地]
+english examples: [upstairs is drilling again, so loud i cant sleep, square dancing music way too loud, karaoke next door every single night]
 steps:
   - when: vague
     then:

@@ -12,13 +12,7 @@ subjects:
   - 地锁
   - 车位线 划线 标线
   - 车位不够 不够 太少
-english examples: [someone parked in my space, a car is in my parking spot, my parking space is taken, a car is blocking my car, a van is parked across two spaces, a van blocks the exit,
-  cars are parked on the pavement, an abandoned car, an abandoned vehicle takes a bay, a vehicle is in my bay, a truck is parked in the fire lane, a truck is double parked,
-  the parking barrier does not lift, the barrier does not read my plate, my licence plate is not recognised, I was charged twice for parking, the parking fee is wrong,
-  scooters are parked in front of the door, there is nowhere to park, an SUV took my spot, an SUV is in my reserved space, I need a parking permit, the barrier arm is stuck,
-  mopeds and motorbikes block the ramp, a moped or a motorbike is parked on the path, my car is boxed in, a sedan has boxed me in, please tow the sedan, the car should be towed,
-  my permit is paid but the arm stays down, the boom does not rise for my car, the boom barrier came down on my car, a visitor cannot park, visitor parking is full, the lines of the bays have faded,
-  a cone reserves a space, people hold spots with cones, a lorry blocks the driveway, a lorry stands across the driveway]
+english examples: [someone parked in my space, a car is in my parking spot, my parking space is taken, a car is blocking my car]
 steps:
   - when: vague
     then:

@@ -6,6 +6,7 @@ owner: 社区服务中心
 start: [宠物, 养狗]
 about: [狗, 猫, 宠物]
 spreads: [流浪]
+english examples: [a dog just bit me, my son got scratched by a feral cat, big dog lunging at everyone who passes, pack of strays wont let me past]
 steps:
   - when: vague
     then:

@@ -5,6 +5,7 @@ purpose: 有现成答案的马上告诉，没有的请工作人员核实后答�
 owner: 社区服务中心
 start: [政策咨询, 咨询]
 about: [咨询, 政策, 补贴]
+english examples: [how do i register with the police, how to renew residence permit, where is the exit entry bureau, how long does a visa extension take]
 steps:
   - when: request == "政策咨询" || request == "咨询"
     then:

@@ -6,6 +6,7 @@ owner: 社区服务中心
 start: [表扬, 建议, 提建议]
 about: [表扬, 建议]
 in passing: true
+english examples: [the east gate guard is so helpful, our cleaner does a fantastic job, shout out to the night security team, front desk lady was lovely today]
 steps:
   - when: vague
     then:

@@ -7,6 +7,7 @@ start: [物业, 物业费]
 about: [物业, 收费, 保安, 物业费]
 spreads: [物业费, 涨价]
 in passing: true
+english examples: [charged twice for the service charge, guard at east gate was really rude, front desk just ignores foreigners, security guard asleep on duty again]
 steps:
   - when: vague
     then:

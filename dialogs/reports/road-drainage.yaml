@@ -18,6 +18,7 @@ subjects:
   - 坡道 斜坡
   - 路面裂缝 裂缝
   - 结冰 积雪
+english examples: [manhole cover is missing, open manhole near the west gate, big hole in the manhole lid, drain cover flips when you step on it]
 steps:
   - when: vague
     then:

@@ -25,6 +25,7 @@ subjects:
   - 油污 油渍 机油
   - 小广告 广告
   - 呕吐物 呕吐 吐了
+english examples: [used syringe lying in the sandpit, nails scattered across the path, razor blades dumped by the swings, front steps are a sheet of ice]
 steps:
   - when: vague
     then:

@@ -8,6 +8,7 @@ about: [消防, 门禁, 监控, 通道, 堆]
 subjects:
   - 门禁 刷卡 刷脸 人脸 刷不
   - 对讲机 对讲 门铃
+english examples: [fire exit is padlocked, wardrobe blocking the fire escape, exit door in the garage is bolted, fire stairs blocked by old furnture]
 steps:
   - when: vague
     then:

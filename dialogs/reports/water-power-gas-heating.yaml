@@ -13,14 +13,7 @@ subjects:
   - 水质 发黄 浑 水黄
   - 燃气 停气 没气 天然气 煤气
   - 暖气 供暖 地暖 停暖
-english examples: [there is no water, no hot water, the water pressure is low, the shower has no pressure, the tap water is brown, the tap is dripping, the kitchen faucet leaks,
-  the faucet does not close, a pipe is leaking, a water pipe has burst, water drips from the ceiling, there is a leak under the sink, the sink is clogged, the toilet is blocked,
-  the toilet does not flush, the bathroom drain is clogged, the shower does not drain, the water meter is leaking, the valve on the pipe drips, the water supply is off, a leak has flooded the bathroom,
-  the taps are dry, I need a plumber, send a plumber for the toilet, we have no electricity, "a power cut, the electricity is off", the power is out, no power at home, the heating is off,
-  "the radiators are cold, no heating", the radiator leaks, the water heater is broken, the stopcock is stuck, the stopcock valve is rusty, a damp patch on the ceiling,
-  "the wall is damp and wet, water seeps in", a wet stain seeps through, only a trickle from the tap, the shower is a cold trickle, the cistern keeps running, the toilet cistern does not fill,
-  the basin drains slowly, a puddle under the basin, a puddle from the leakage, water leakage from upstairs, sewage comes up the drain, the plumbing is blocked with sewage, the plumbing bangs,
-  the breaker trips, the breaker and the fuse are off, the boiler is off, the boiler gives no hot water]
+english examples: [there is no water, no hot water, the water pressure is low, the shower has no pressure]
 steps:
   - when: vague
     then:

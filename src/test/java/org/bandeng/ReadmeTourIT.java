@@ -48,7 +48,7 @@ class ReadmeTourIT {
     void theEnglishTourNeedsNoChinese() throws IOException {
         desk.prefer("en-US");
         phone.prefer("en-US").go(program.address() + "/simulator");
-        tap("The light in building 3, unit 2 is broken", "is registered");
+        tap("The light in building 3, unit 2 is broken", "Registered as ticket");
         tap("Repairer", "赵师傅");
         tap("Accept the job", "接单了，编号");
         tap("Done: repaired and tested", "办结了");

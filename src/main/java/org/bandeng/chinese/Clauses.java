@@ -2,6 +2,7 @@ package org.bandeng.chinese;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -15,6 +16,9 @@ public final class Clauses {
 
     /** In a longer text, a comma is far more often a pause than a new subject. */
     private static final int LONGEST_CHAT = 100;
+
+    /** An English text needs about this many letters for a Chinese character. */
+    private static final int LETTERS_PER_CHARACTER = 3;
 
     private static final String PAUSES = "，,、 \u3000~～";
     private static final String STOPS = "。！!？?；;\n";
@@ -42,23 +46,28 @@ public final class Clauses {
 
     /** Returns the sentences with their punctuation; the text itself if it has only one. */
     public static List<String> sentences(String text) {
+        if (EnglishText.isIn(text)) {
+            return split(text, EnglishClauses.SENTENCE_END);
+        }
         return SENTENCE_END.occursIn(text) ? split(text, SENTENCE_END.pattern()) : List.of(text);
     }
 
     /** Returns the offsets of the cuts in ascending order, with 0 and the text's length. */
     public static List<Integer> cuts(String text) {
-        int least = text.length() > LONGEST_CHAT ? 2 : 0;
+        boolean english = EnglishText.isIn(text);
+        IntUnaryOperator strength = english ? at -> EnglishClauses.strength(text, at) : at -> strength(text, at);
+        int least = text.length() > (english ? LETTERS_PER_CHARACTER : 1) * LONGEST_CHAT ? 2 : 0;
         Stream<Integer> inner = IntStream.range(1, text.length())
-                .filter(at -> strength(text, at) > least)
+                .filter(at -> strength.applyAsInt(at) > least)
                 .boxed()
-                .sorted(Comparator.comparingInt(at -> -strength(text, at)))
+                .sorted(Comparator.comparingInt(at -> -strength.applyAsInt(at)))
                 .limit(MAX_CUTS);
         return Stream.concat(inner, Stream.of(0, text.length())).sorted().toList();
     }
 
     /** Returns the clauses without their punctuation, but with a question's mark; the text itself if it has none. */
     public static List<String> of(String text) {
-        return split(text, GAP);
+        return split(text, EnglishText.isIn(text) ? EnglishClauses.GAP : GAP);
     }
 
     /** Also cuts a list into its items, for an answer or several problems: 有、快来; 电梯异响、路灯不亮. */
@@ -83,7 +92,7 @@ public final class Clauses {
     }
 
     public static boolean beginsWithConnective(String text) {
-        return CONNECTIVES.occursAt(text, 0);
+        return CONNECTIVES.occursAt(text, 0) || (EnglishText.isIn(text) && EnglishClauses.hasConnectiveAt(text, 0));
     }
 
     private static int strength(String text, int at) {

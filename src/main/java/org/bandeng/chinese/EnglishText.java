@@ -15,6 +15,21 @@ import java.util.regex.Pattern;
 public record EnglishText(List<String> words) {
 
     private static final Pattern WORD = Pattern.compile("[a-z]+|[0-9]+");
+    private static final Pattern LATIN_WORD = Pattern.compile("[a-z]+");
+    private static final Pattern TWO_WORDS = Pattern.compile("[A-Za-z][,.!?]? [A-Za-z]");
+    private static final Pattern ENDING = Pattern.compile("(?<=...)(?:ing|ed|es|e|s)$");
+    private static final Pattern ADDRESS = Pattern.compile(
+            "\\b(?:building|bldg|block|unit|room|flat|apartment|apt|floor) ?#?[0-9]+|[0-9]+-[0-9]-[0-9]+");
+
+    /** It is joined to the next word, because the rubbish next to the lift is not about the lift. */
+    private static final Pattern WHERE = Pattern.compile(
+            "\\b(?:next to|near|by|beside|behind|outside|opposite|in front of|in|inside|at) (?:the|my|our) ");
+
+    /** The first of the rare characters that {@link #hashed} uses, and their number. */
+    private static final char FIRST_HASH = '\u3400';
+
+    private static final int HASHES = 6577;
+    private static final int PREFIX = 4;
     private static final Pattern APOSTROPHE = Pattern.compile("['’‘`]");
 
     public static EnglishText of(String text) {
@@ -49,5 +64,30 @@ public record EnglishText(List<String> words) {
     /** Each word has a space of its own on both sides, so that neighbouring matches do not overlap. */
     private String padded() {
         return " " + String.join("  ", words) + " ";
+    }
+
+    /** Returns whether a text is made of Latin words, so that a space is no pause in it. */
+    public static boolean isIn(String text) {
+        return text.indexOf(' ') > 0
+                && TWO_WORDS.matcher(text).find()
+                && text.chars().filter(Character::isIdeographic).count() * PREFIX < text.length() / 2;
+    }
+
+    /**
+     * Replaces each word by two rare Chinese characters: a hash of its beginning, and one of its stem. Our models count characters and their
+     * pairs, so they can then learn words. A text also gets about the length that it would have in Chinese. Addresses are left out.
+     */
+    public static String hashed(String text) {
+        return LATIN_WORD
+                .matcher(WHERE.matcher(ADDRESS.matcher(normalize(text)).replaceAll(" "))
+                        .replaceAll(" at"))
+                .replaceAll(word -> {
+                    String stem = ENDING.matcher(word.group()).replaceFirst("");
+                    return hash(stem.substring(0, Math.min(PREFIX, stem.length()))) + hash(stem + ".");
+                });
+    }
+
+    private static String hash(String letters) {
+        return Character.toString(FIRST_HASH + Math.floorMod(letters.hashCode(), HASHES));
     }
 }

@@ -12,7 +12,6 @@ import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
-import org.bandeng.interpreter.command.EnglishCommand;
 
 /**
  * The rules for a transcript that arrives after its turn. It must not answer a question that its speaker had not seen.
@@ -69,26 +68,18 @@ record LateWords(String text, boolean alarming) {
 
     static boolean isDanger(Plan plan) {
         return plan.likely().has(EmergencyCommand.RaiseAlarm.class, EmergencyCommand.UpdateEmergency.class)
-                || plan.likely().asks(Confirmation.Kind.DANGER)
-                || isEnglish(plan, EnglishCommand.Kind.ALARM);
+                || plan.likely().asks(Confirmation.Kind.DANGER);
     }
 
     /** A report may stand behind a decision that can decline, such as the search for an announced outage. */
     static boolean isNewReport(Plan plan, ConversationState open) {
-        return isEnglish(plan, EnglishCommand.Kind.REPORT)
-                || plan.decisions().stream()
-                        .flatMap(decision -> decision.each(DialogCommand.Start.class))
-                        .anyMatch(start -> start.startsReport(plan.situation()) && !repeats(start, open));
+        return plan.decisions().stream()
+                .flatMap(decision -> decision.each(DialogCommand.Start.class))
+                .anyMatch(start -> start.startsReport(plan.situation()) && !repeats(start, open));
     }
 
     /** The sender was asked to type the report, so an unfinished one of the same kind is taken to be this one. */
     private static boolean repeats(DialogCommand.Start start, ConversationState open) {
         return open.stack().stream().anyMatch(frame -> frame.dialog().equals(start.script()));
-    }
-
-    private static boolean isEnglish(Plan plan, EnglishCommand.Kind kind) {
-        return plan.decisions().stream()
-                .flatMap(decision -> decision.each(EnglishCommand.class))
-                .anyMatch(command -> command.kind() == kind);
     }
 }

@@ -26,10 +26,13 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.english.EnglishWords;
+import org.bandeng.interpreter.english.LanguageChoice;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.question.QuestionSubject;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.publishing.EnglishCategories;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,17 +61,16 @@ public record MessageContext(
      * @param text the words that were interpreted; empty for any other content
      * @param answers what the office's documents say, by question
      * @param story the number of the ticket whose text gets the whole message; empty if there is none
-     * @param english whether the reply is in English
+     *
      */
     public record Understood(
             String text,
             List<EngineResult.Note> notes,
             Map<String, FoundAnswer> answers,
-            @With String story,
-            @With boolean english) {
+            @With String story) {
 
         public Understood(String text, List<EngineResult.Note> notes, Map<String, FoundAnswer> answers) {
-            this(text, notes, answers, "", false);
+            this(text, notes, answers, "");
         }
 
         public static final Understood NOTHING = new Understood("", List.of(), Map.of());
@@ -85,6 +87,21 @@ public record MessageContext(
 
     public MessageContext with(StoredConversation other) {
         return new MessageContext(resident, other, content, messageId, media, subjects, release, reader, understood);
+    }
+
+    /** Returns the context for the rest of a turn that is in English. */
+    public MessageContext inEnglish() {
+        MessageReader english = EnglishWords.reader(reader, release.notices(), EnglishCategories.of(release.scripts()));
+        return new MessageContext(resident, before, content, messageId, media, subjects, release, english, understood);
+    }
+
+    public LanguageChoice languageOf(String text, String tap, Situation situation) {
+        return new LanguageChoice(
+                situation, read(text, tap).continuing(situation), () -> EnglishCategories.of(release.scripts()));
+    }
+
+    public boolean isEnglish() {
+        return reader.understanding().analyses().isEnglish();
     }
 
     /** Drops the open question of a survey or follow-up, because the resident has gone on to something else. */

@@ -15,6 +15,7 @@ import org.bandeng.conversation.handler.QuestionLimit;
 import org.bandeng.conversation.handler.SilenceHandler;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.conversation.inbound.InboundMessage;
+import org.bandeng.conversation.reply.EnglishReplies;
 import org.bandeng.conversation.reply.RepeatedQuestions;
 import org.bandeng.conversation.reply.VideoWording;
 import org.bandeng.dialog.DialogAction;
@@ -23,8 +24,6 @@ import org.bandeng.dialog.OpenReport;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.english.EnglishRules;
-import org.bandeng.interpreter.english.LanguageChoice;
 import org.bandeng.interpreter.reading.ExactTicketCommands;
 import org.bandeng.interpreter.reading.Interpretation;
 import org.springframework.stereotype.Component;
@@ -53,7 +52,8 @@ public class MessageHandler {
     private final Clock clock;
 
     /** Answers a message that has no text to interpret. */
-    Mono<TurnResult> handle(MessageContext context) {
+    Mono<TurnResult> handle(MessageContext given) {
+        MessageContext context = inLastLanguage(given);
         if (context.content() instanceof InboundMessage.Content.Unreadable unreadable) {
             return transcript
                     .storeUnreadable(context.messageId(), unreadable.raw())
@@ -68,7 +68,16 @@ public class MessageHandler {
                 .map(result -> RepeatedQuestions.reword(result, context, List.of()))
                 .flatMap(result -> waiting.afterTurn(result, context))
                 .flatMap(result -> withCard(result, context))
-                .flatMap(result -> withoutSilence(result, context));
+                .flatMap(result -> withoutSilence(result, context))
+                .map(new EnglishReplies(context)::applyTo);
+    }
+
+    /** A picture or a silence shows no language. */
+    private static MessageContext inLastLanguage(MessageContext context) {
+        return context.resident().writesEnglish()
+                        && context.release().scripts().forEvent("english").isPresent()
+                ? context.inEnglish()
+                : context;
     }
 
     private Mono<TurnResult> withoutSilence(TurnResult result, MessageContext context) {
@@ -87,7 +96,8 @@ public class MessageHandler {
                         .applyTo(result));
     }
 
-    Mono<TurnResult> carryOut(Plan plan, MessageContext context) {
+    Mono<TurnResult> carryOut(Plan plan, MessageContext given) {
+        MessageContext context = plan.english() ? given.inEnglish() : given;
         return handover.endExpiredLease(context)
                 .then(Mono.defer(() -> !plan.english() && override.isInUse(context)
                         ? override.answer(plan, context)
@@ -97,10 +107,10 @@ public class MessageHandler {
                 .delayUntil(result -> storeLanguage(plan, context))
                 .delayUntil(result -> answerRepairer(plan, context))
                 .flatMap(result -> withForwarded(result, context))
-                .flatMap(result -> waiting.afterTurn(
-                        result, context.withUnderstood(context.understood().withEnglish(plan.english()))))
+                .flatMap(result -> waiting.afterTurn(result, context))
                 .flatMap(result -> handover.breakSilence(result, plan.situation(), context))
-                .flatMap(result -> videoWording.applyTo(result, context));
+                .flatMap(result -> videoWording.applyTo(result, context))
+                .map(new EnglishReplies(context)::applyTo);
     }
 
     private Mono<Void> storeLanguage(Plan plan, MessageContext context) {
@@ -132,14 +142,16 @@ public class MessageHandler {
     }
 
     /** Handles the timeout of an unanswered question. */
-    Mono<TurnResult> handleSilence(MessageContext context, boolean last) {
+    Mono<TurnResult> handleSilence(MessageContext given, boolean last) {
+        MessageContext context = inLastLanguage(given);
         Supplier<Mono<TurnResult>> bot = () -> new SilenceHandler(dialogs, clock).handle(context, last);
         // A report is registered even while its writer waits for a person.
         boolean report = OpenReport.unregistered(context.release().scripts(), context.dialogState())
                 .isPresent();
         return (report ? handover.unlessTakenOver(context, bot) : handover.unlessStaff(context, bot))
                 .flatMap(result -> waiting.afterTurn(result, context))
-                .flatMap(result -> withCard(result, context));
+                .flatMap(result -> withCard(result, context))
+                .map(new EnglishReplies(context)::applyTo);
     }
 
     private Mono<TurnResult> handleWithoutText(MessageContext context) {
@@ -167,16 +179,7 @@ public class MessageHandler {
     /** A picture belongs to a feature or dialog that waits for one, to the sender's work, or to the ticket just talked about. */
     private Mono<TurnResult> handlePicture(Situation situation, MessageContext context) {
         Message wordless = context.read("", "");
-        if (context.resident().writesEnglish()
-                && !context.subjects().staff()
-                && new LanguageChoice(situation, wordless).isEnglish(true)) {
-            return handover.unlessStaff(
-                    context,
-                    () -> executor.execute(
-                            Plan.inEnglish(
-                                    situation, wordless, List.of(), new EnglishRules(situation, wordless).forPicture()),
-                            context));
-        }
+
         Input picture = new Input.Picture(String.valueOf(context.media()));
         return features.handlePicture(situation, context)
                 .switchIfEmpty(Mono.defer(() -> context.isInDialog()

@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import lombok.With;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.dialog.EngineResult;
@@ -13,9 +12,7 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.SubjectStack;
-import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.english.LanguageChoice;
 import org.bandeng.interpreter.policy.CommandPolicy;
 import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.interpreter.policy.Rule;
@@ -93,33 +90,7 @@ public record Plan(
                                 .map(KnownTicket::number)
                                 .orElse(""))
                         .toList(),
-                false);
-    }
-
-    /**
-     * Creates the plan for the main loop in English. Words that are passed on wait for a reader as Chinese ones do.
-     *
-     * @param ofFeatures tried first, because "west gate" has the form of a code
-     */
-    static Plan inEnglish(Situation situation, Message message, List<Command> ofFeatures, List<Command> commands) {
-        List<Decision> decisions = Stream.concat(
-                        ofFeatures.stream().map(Decision::of), Stream.of(new Decision.Execute(commands)))
-                .toList();
-        List<Rule> rules = commands.stream().anyMatch(GeneralCommand.PassOn.class::isInstance)
-                ? List.of(Rule.UNKNOWN_WORDS)
-                : List.of();
-        return new Plan(
-                situation.withWordsChanged(message::unmasked),
-                message.written(),
-                List.of(),
-                decisions,
-                Collections.nCopies(decisions.size(), rules),
-                Map.of(),
-                null,
-                false,
-                false,
-                Collections.nCopies(decisions.size(), ""),
-                true);
+                message.isEnglish());
     }
 
     /** Returns whether the sender counts as writing English after this message. */
@@ -127,7 +98,7 @@ public record Plan(
         return english
                 || (context.resident().writesEnglish()
                         && !(context.content() instanceof InboundMessage.Content.Text typed
-                                && new LanguageChoice(situation, context.read(typed.text(), typed.choice()))
+                                && context.languageOf(typed.text(), typed.choice(), situation)
                                         .isChinese()));
     }
 

@@ -17,7 +17,6 @@ import org.bandeng.conversation.handler.CommandHandlers;
 import org.bandeng.conversation.history.StaffWaits;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.conversation.state.StoredConversation;
-import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
@@ -167,21 +166,13 @@ public class StaffHandover implements CommandHandlers {
     }
 
     private Mono<TurnResult> firstReply(boolean staffWrote, Instant now, MessageContext context) {
-        Mono<TurnResult> reply = staffWrote || isEnglish(context)
+        Mono<TurnResult> reply = staffWrote
                 ? Mono.just(TurnResult.of(notice("passed-to-staff", context), context.before()))
                 : dialogs.runEvent("with-staff", context);
         return reply.map(result -> result.withState(result.after().withHoldingReplyAt(now)));
     }
 
     private static ReplyPart notice(String name, MessageContext context) {
-        NotificationTexts texts = context.release().notices();
-        return texts.part(ReplyPart.Kind.RECEIPT, isEnglish(context) ? texts.inEnglish(name, name) : name, Map.of());
-    }
-
-    /** A message without words is answered in the sender's last language. */
-    private static boolean isEnglish(MessageContext context) {
-        return context.understood().english()
-                || (context.resident().writesEnglish()
-                        && context.understood().text().isEmpty());
+        return context.release().notices().part(ReplyPart.Kind.RECEIPT, name, Map.of());
     }
 }

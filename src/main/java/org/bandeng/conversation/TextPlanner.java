@@ -10,8 +10,6 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
-import org.bandeng.interpreter.english.EnglishRules;
-import org.bandeng.interpreter.english.LanguageChoice;
 import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.interpreter.reading.Recognizer;
 import org.bandeng.interpreter.reading.VisitBesideStaff;
@@ -48,18 +46,22 @@ public record TextPlanner(
             Situation masked = context.reader().mask(loaded.answering(text));
             // A tap never answers a confirmation.
             Situation situation = tap.isEmpty() ? masked : without(OpenQuestion.Source.CONFIRMATION, masked);
-            Message message = context.read(text, tap).continuing(situation);
-            Mono<List<Command>> ofFeatures = features.recognize(message, context);
-            if (new LanguageChoice(situation, message)
-                    .isEnglish(context.resident().writesEnglish())) {
-                return ofFeatures.map(found ->
-                        Plan.inEnglish(situation, message, found, new EnglishRules(situation, message).forText()));
-            }
-            Situation heardIn = new VisitBesideStaff(situation, message).toInterpretIn();
-            return ofFeatures
-                    .flatMap(found -> plan(context, heardIn, message, found, mayAskOutside))
-                    .flatMap(plan -> answers.addTo(plan, context, mayAskOutside));
+            boolean english = context.languageOf(text, tap, situation)
+                    .isEnglish(context.resident().writesEnglish());
+            return english
+                    ? plan(context.inEnglish(), situation, text, tap, false)
+                    : plan(context, situation, text, tap, mayAskOutside);
         });
+    }
+
+    /** The office's documents are Chinese, so they are not searched for an English question. */
+    private Mono<Plan> plan(
+            MessageContext context, Situation situation, String text, String tap, boolean mayAskOutside) {
+        Message message = context.read(text, tap).continuing(situation);
+        Situation heardIn = new VisitBesideStaff(situation, message).toInterpretIn();
+        return features.recognize(message, context)
+                .flatMap(ofFeatures -> decide(context, heardIn, message, ofFeatures, mayAskOutside))
+                .flatMap(plan -> plan.english() ? Mono.just(plan) : answers.addTo(plan, context, mayAskOutside));
     }
 
     /**
@@ -70,7 +72,7 @@ public record TextPlanner(
         return situations
                 .apply(context)
                 .map(TextPlanner::withoutTopic)
-                .flatMap(loaded -> plan(
+                .flatMap(loaded -> decide(
                         context,
                         without(
                                 OpenQuestion.Source.FEATURE,
@@ -86,14 +88,14 @@ public record TextPlanner(
                 .plan(context.with(StoredConversation.EMPTY), words.text(), "", false);
     }
 
-    private Mono<Plan> plan(
+    private Mono<Plan> decide(
             MessageContext context,
             Situation situation,
             Message message,
             List<Command> ofFeatures,
             boolean mayAskOutside) {
         List<Interpretation> readings = Recognizer.read(situation, message, ofFeatures);
-        if (Interpretation.isSettledBy(readings)) {
+        if (Interpretation.isSettledBy(readings) || message.isEnglish()) {
             return Mono.just(Plan.of(situation, message, readings));
         }
         List<Interpretation> exact =

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record TurnResult(
         @With List<ReplyPart> parts,
-        Map<String, String> choices,
+        @With Map<String, String> choices,
         StoredConversation after,
         @Nullable DialogTurn turn,
         @With String forwarded,

@@ -75,9 +75,18 @@ public final class NotificationTexts {
                 wordLists.put(
                         list, new WordList(Stream.of(words).map(String::strip).toList()));
                 normalizedLists.put(
-                        list, Stream.of(words).map(AnswerPatterns::normalize).toList());
+                        list,
+                        Stream.concat(Stream.of(words), englishTwins(name))
+                                .map(AnswerPatterns::normalize)
+                                .toList());
             }
         }
+    }
+
+    /** An exact phrase counts in either language. */
+    private Stream<String> englishTwins(String list) {
+        return Stream.ofNullable(wording.get("english-exact-" + list))
+                .flatMap(twin -> Stream.of(twin.text().split("/")));
     }
 
     /** Returns the templates by name. */

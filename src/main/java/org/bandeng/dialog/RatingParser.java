@@ -54,7 +54,8 @@ public final class RatingParser {
 
     private static final String PAUSE = "[\\s，,。.！!、~～]{1,3}";
 
-    private static final TextPattern UNIT = TextPattern.compile(POINTS + "(?![钟期])|满意|[好差]评|[⭐★🌟]");
+    private static final TextPattern UNIT =
+            TextPattern.compile(POINTS + "(?![钟期])|满意|[好差]评|[⭐★🌟]|(?i:stars?|/ ?5|out of 5|satisfied)");
 
     /** A rating before or after a comment. 不满意 does not count after it, because a new complaint may end so. */
     private static final List<TextPattern> WITH_COMMENT = List.of(
@@ -82,7 +83,7 @@ public final class RatingParser {
 
     /** A score with its unit, or a digit that stands alone. A denied one is none: 不想给5分, 一分不交. */
     private static final TextPattern ANYWHERE = TextPattern.compile(
-            "(?<![不别没][^，,。\\s]{0,3})(?<![0-9十第])(?:[1-5一二两三四五](?:分(?![钟不都也钱])|颗?星(?!期))|满分)|(?<![^，,。\\s])[1-5](?![^，,。\\s])"
+            "(?<![不别没][^，,。\\s]{0,3})(?<![0-9十第])(?:[1-5一二两三四五](?:分(?![钟不都也钱])|颗?星(?!期))|满分)|(?<![^，,。\\s])[1-5](?:(?=/5)|(?![^，,。\\s]))"
                     + NO_MEASURE);
 
     /** A caption of the scale that is a clause of its own. */

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.chinese.Clauses;
+import org.bandeng.chinese.EnglishText;
 import org.bandeng.chinese.Fillers;
 import org.bandeng.chinese.TextPattern;
 
@@ -28,11 +29,11 @@ public enum YesNo {
             "不需要");
 
     /** Matches 清楚了谢谢 and 好的麻烦了, but not 好像没有 or 有吗. */
-    private static final Pattern YES_AND_MORE =
-            Pattern.compile("(是的|对的|好的|好嘞|可以|愿意|清楚|明白|懂|同意|行|成)(了|的)?(谢谢|麻烦|辛苦|登记|就这样|没问题|吧|啊|呀|您|你|了|就|这|样)*");
+    private static final Pattern YES_AND_MORE = Pattern.compile(
+            "yeah|yep|sure|okay|yesplease|correct|confirm|thatsright|(是的|对的|好的|好嘞|可以|愿意|清楚|明白|懂|同意|行|成)(了|的)?(谢谢|麻烦|辛苦|登记|就这样|没问题|吧|啊|呀|您|你|了|就|这|样)*");
 
     private static final Pattern NO_AND_MORE =
-            Pattern.compile("(先不|还是不|暂时不|都不|不)(用|要|必|想|是|对|了|行|愿意|同意|需要|加入|一起|登记|调解|谢谢|吧|啊|呀|太|很)*");
+            Pattern.compile("nope|nothanks|(先不|还是不|暂时不|都不|不)(用|要|必|想|是|对|了|行|愿意|同意|需要|加入|一起|登记|调解|谢谢|吧|啊|呀|太|很)*");
 
     /** Means yes when the bot asks whether somebody is in danger: 里头有个老太太, 两个人在里面. */
     private static final Pattern SOMEBODY = Pattern.compile(
@@ -97,6 +98,11 @@ public enum YesNo {
         YesNo bare = present.isAnswer() ? present : of(text);
         if (bare.isAnswer()) {
             return bare;
+        }
+        if (EnglishText.isIn(text)) {
+            // "ok, but mine is another one" is no yes.
+            YesNo first = of(EnglishText.of(text).words().get(0));
+            return first == YES && EnglishText.of(text).hasAny(List.of("but", "not", "different")) ? OTHER : first;
         }
         int number = AnswerPatterns.ordinal(text);
         boolean beginsWithNo = isNo(Clauses.of(Fillers.strip(text)).get(0));
@@ -170,6 +176,10 @@ public enum YesNo {
 
     /** A single character also begins other words: 是不是, 对门. */
     private static boolean beginsWithYes(String text, NotificationTexts texts) {
+        if (EnglishText.isIn(text)) {
+            // Without its spaces, "yesterday" would begin with a yes.
+            return texts.isListed("yes", EnglishText.of(text).words().get(0));
+        }
         return Stream.concat(texts.listed("yes"), texts.listed("danger"))
                 .anyMatch(word ->
                         word.length() > 1 && AnswerPatterns.normalize(text).startsWith(word));

@@ -1,11 +1,14 @@
 package org.bandeng.interpreter;
 
 import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.PlainText;
 import org.bandeng.nlu.Understanding;
 import org.bandeng.nlu.danger.DangerSigns;
+import org.bandeng.nlu.danger.EnglishSigns;
 import org.bandeng.nlu.danger.Hazard;
 
 /** Reads a few words together with the subject that came as a message of its own: 道闸 or 我爸, then 不动了. */
@@ -61,5 +64,22 @@ final class Fragments {
     private static boolean isShort(String words) {
         String plain = PlainText.withoutAddress(words);
         return !plain.isEmpty() && plain.length() <= LONGEST;
+    }
+
+    /** Joins the two messages that only together say that somebody is in a lift: "it has stopped", then "my son is inside". */
+    static String joinedInEnglish(Situation situation, String text) {
+        return Stream.concat(
+                        Stream.of(situation.opening()),
+                        situation.ordinaryTickets().stream()
+                                .filter(KnownTicket::isInTalk)
+                                .limit(1)
+                                .map(KnownTicket::words))
+                .filter(before -> !before.isEmpty()
+                        && !situation.isInDanger()
+                        && EnglishSigns.in(before).isEmpty())
+                .map(before -> before + ". " + text)
+                .filter(both -> EnglishSigns.in(both).equals(Optional.of(Hazard.LIFT)))
+                .findFirst()
+                .orElse(text);
     }
 }

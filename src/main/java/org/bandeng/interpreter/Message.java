@@ -20,6 +20,7 @@ import org.bandeng.nlu.Understanding;
 import org.bandeng.nlu.danger.AdviceTopics;
 import org.bandeng.nlu.danger.AlarmDenial;
 import org.bandeng.nlu.danger.DangerSigns;
+import org.bandeng.nlu.danger.EnglishSigns;
 import org.bandeng.nlu.danger.Triage;
 import org.bandeng.nlu.place.ListMarks;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,11 @@ public final class Message {
 
     /** Lets the danger detector read the text together with the fragment before it, if there is one. */
     public Message continuing(Situation situation) {
-        sentence = tap.isEmpty() ? Fragments.joined(situation, text, reader.understanding()) : text;
+        sentence = !tap.isEmpty()
+                ? text
+                : isEnglish()
+                        ? Fragments.joinedInEnglish(situation, text)
+                        : Fragments.joined(situation, text, reader.understanding());
         return this;
     }
 
@@ -95,18 +100,31 @@ public final class Message {
                         .noneMatch(sign -> Character.isLetterOrDigit(sign) || "?？👎".indexOf(sign) >= 0);
     }
 
-    /** Returns whether it is mostly in another script than Chinese, which no model here can read. */
+    /** Returns whether it is in a language which no model here can read. */
     public boolean isForeign() {
-        return PlainText.isForeign(text);
+        return !isEnglish() && PlainText.isForeign(text);
     }
 
     /** Returns whether words of this turn say that something leaks, is blocked, is broken or the like. */
     public boolean statesFault(String words) {
-        return analyses().once(AnswerPatterns.class, words, () -> AnswerPatterns.describesProblem(words));
+        return analyses()
+                .once(
+                        AnswerPatterns.class,
+                        words,
+                        () -> AnswerPatterns.describesProblem(analyses().gloss(words)));
+    }
+
+    /** Returns whether the turn is in English. */
+    public boolean isEnglish() {
+        return analyses().isEnglish();
     }
 
     public boolean mayTellOfHarm() {
-        return DangerSigns.mayTellOfHarm(text);
+        return isEnglish() ? mayTellOfHarm(EnglishSigns.withoutAllClear(text)) : DangerSigns.mayTellOfHarm(text);
+    }
+
+    private boolean mayTellOfHarm(String english) {
+        return DangerSigns.mayTellOfHarm(analyses().gloss(english)) || EnglishSigns.isMentionedIn(english);
     }
 
     public MessageReader reader() {
@@ -133,7 +151,7 @@ public final class Message {
 
     /** Reads the place that replaces a ticket's. What the words leave out stays: the building, the unit, the floor or the flat. */
     public PlaceMatch correctedPlace(String words, KnownTicket ticket) {
-        return KnownPlace.of(reader, ticket).correctedBy(words);
+        return KnownPlace.of(reader, ticket).correctedBy(analyses().gloss(words));
     }
 
     /** Returns a part of the text with its place and time. */

@@ -78,7 +78,12 @@ public record MessageReader(
     }
 
     /** Until the office has imported its places, an address is accepted as written. */
-    PlaceMatch place(String text, @Nullable Place context) {
+    PlaceMatch place(String written, @Nullable Place context) {
+        String text = understanding.analyses().isEnglish()
+                ? understanding
+                        .analyses()
+                        .gloss(understanding.analyses().names().unmask(written))
+                : written;
         if (directory.places().isEmpty()) {
             Matcher address = ADDRESS.matcher(CorrectionParser.withoutNegatedPart(text));
             if (address.find()) {
@@ -146,7 +151,7 @@ public record MessageReader(
 
     /** Returns the floor, room or bay that the words name at a place; empty if they name none. */
     public String detailAt(Place place, String text) {
-        String words = OF_SPEAKER.matcher(text).replaceAll("");
+        String words = OF_SPEAKER.matcher(understanding.analyses().gloss(text)).replaceAll("");
         return understanding.place(place.fullName() + " " + words, directory).detail();
     }
 

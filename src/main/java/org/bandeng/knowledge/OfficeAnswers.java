@@ -144,4 +144,12 @@ public record OfficeAnswers(OfficeSettings office, DialogRelease release, LocalD
     private String say(String notice, Map<String, String> values) {
         return release.notices().render(notice, values);
     }
+
+    /** Returns the hours, the telephone number and the address, of the community and the property company, as far as they are entered. */
+    public Optional<FoundAnswer> allDetails() {
+        return joined(Stream.of(Detail.HOURS, Detail.PHONE, Detail.ADDRESS)
+                .flatMap(detail -> Stream.of(Office.COMMUNITY, Office.PROPERTY)
+                        .flatMap(asked -> detail(asked, detail, "").stream()))
+                .toList());
+    }
 }

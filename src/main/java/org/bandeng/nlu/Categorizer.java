@@ -102,7 +102,7 @@ final class Categorizer {
         return hash;
     }
 
-    private static List<Analysis.Guess> ordered(Map<String, Double> probabilities) {
+    static List<Analysis.Guess> ordered(Map<String, Double> probabilities) {
         return probabilities.entrySet().stream()
                 .map(entry -> new Analysis.Guess(entry.getKey(), entry.getValue()))
                 .sorted(Categorizer::likelierFirst)

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.chinese.Excerpt;
@@ -24,6 +25,7 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
 import org.bandeng.nlu.danger.AlarmDenial;
 import org.bandeng.nlu.danger.EmergencyDetector;
+import org.bandeng.nlu.danger.EnglishSigns;
 import org.bandeng.nlu.danger.Triage;
 import org.bandeng.nlu.place.PlaceReader;
 import org.bandeng.nlu.place.PlaceReading;
@@ -118,8 +120,8 @@ public final class ExampleUnderstanding implements Understanding {
                 UUID.nameUUIDFromBytes((new TreeMap<>(this.examples) + "" + faq).getBytes(StandardCharsets.UTF_8));
     }
 
-    private ExampleUnderstanding(ExampleUnderstanding shared) {
-        this.ofTurn = new TextAnalyses();
+    private ExampleUnderstanding(ExampleUnderstanding shared, TextAnalyses ofTurn) {
+        this.ofTurn = ofTurn;
         this.learned = shared.learned;
         this.todayList = shared.todayList;
         this.questions = shared.questions;
@@ -133,7 +135,12 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public Understanding forOneTurn() {
-        return ofTurn == null ? new ExampleUnderstanding(this) : this;
+        return ofTurn == null ? new ExampleUnderstanding(this, new TextAnalyses()) : this;
+    }
+
+    @Override
+    public Understanding inEnglish(EnglishClassifier categories, UnaryOperator<String> gloss) {
+        return new ExampleUnderstanding(this, analyses().inEnglish(categories, gloss));
     }
 
     @Override
@@ -179,6 +186,9 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public Optional<Faq.Entry> findFaqEntry(String words) {
+        if (analyses().isEnglish()) {
+            return Optional.empty();
+        }
         // An office may answer for each of its estates, so its own entries are searched with the names.
         String written = analyses().names().unmask(words);
         return Optional.of(written)
@@ -199,7 +209,8 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public Map<String, Double> categoriesByCharacters(String words) {
-        return analyses().probabilities(learned().characters(), words);
+        return analyses().english().map(model -> model.probabilities(words)).orElseGet(() -> analyses()
+                .probabilities(learned().characters(), words));
     }
 
     @Override
@@ -214,13 +225,22 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public String detectEmergency(String words, double certainty) {
-        EmergencyDetector.Danger danger = EmergencyDetector.shipped().detect(words, analyses());
+        EmergencyDetector.Danger danger = danger(words);
         return danger.probability() >= certainty ? danger.kind() : "";
     }
 
     @Override
     public double emergencyProbability(String words) {
-        return EmergencyDetector.shipped().detect(words, analyses()).probability();
+        return danger(words).probability();
+    }
+
+    /** The English reader has applied its own threshold, so what it finds is certain. */
+    private EmergencyDetector.Danger danger(String words) {
+        return analyses().isEnglish()
+                ? analyses().once(EnglishSigns.class, words, () -> EnglishSigns.in(words)
+                        .map(hazard -> new EmergencyDetector.Danger(hazard.kind(), 1))
+                        .orElse(EmergencyDetector.Danger.NONE))
+                : EmergencyDetector.shipped().detect(words, analyses());
     }
 
     private static String truncate(String words) {
@@ -229,12 +249,15 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public List<Analysis.Guess> categories(String words) {
-        return guesses(words).guesses();
+        return analyses()
+                .english()
+                .map(model -> analyses().once(model, words, () -> model.guesses(words)))
+                .orElseGet(() -> guesses(words).guesses());
     }
 
     @Override
     public Optional<String> taughtCategory(String words) {
-        return taught.examples().isEmpty()
+        return taught.examples().isEmpty() || analyses().isEnglish()
                 ? Optional.empty()
                 : analyses()
                         .once(
@@ -265,7 +288,7 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public PlaceReading place(String words, PlaceDirectory directory, @Nullable Place within) {
-        Matcher passage = PASSAGE.matcher(analyses().names().unmask(words));
+        Matcher passage = PASSAGE.matcher(analyses().gloss(analyses().names().unmask(words)));
         PlaceReading found = placeInPassage(passage.find() ? passage.group() : "", directory, within);
         for (int i = 1; i < MAX_PASSAGES && isAtMostEstate(found) && passage.find(); i++) {
             Place context = found.places().size() == 1 ? found.places().get(0) : within;

@@ -101,12 +101,26 @@ public final class TodayList {
         if (rows.isEmpty()) {
             return Optional.empty();
         }
-        Map<String, Double> likely = examples.classifier().probabilities(text, analyses);
+        Map<String, Double> likely = analyses.isEnglish()
+                ? English.CLASSIFIER.probabilities(text)
+                : examples.classifier().probabilities(text, analyses);
         return rows.stream()
                 .filter(row -> holds(row, day))
                 .map(row -> new Match(row, likely.getOrDefault(row.id(), 0.0)))
-                .filter(match -> match.probability() >= TO_RAISE)
+                .filter(match -> match.probability() >= (analyses.isEnglish() ? English.TO_RAISE : TO_RAISE))
                 .max(Comparator.comparingDouble(Match::probability));
+    }
+
+    static Map<String, List<String>> englishExamples() {
+        return LabelledSentences.read("understanding/categories-english.tsv", 2);
+    }
+
+    /** It knows the rows that come with the program. */
+    private static final class English {
+        /** It has fewer examples of near misses than the Chinese one, and so must be surer. */
+        static final double TO_RAISE = 0.7;
+
+        static final EnglishClassifier CLASSIFIER = new EnglishClassifier(englishExamples());
     }
 
     private boolean holds(Row row, LocalDate day) {

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import lombok.extern.slf4j.Slf4j;
@@ -163,5 +164,9 @@ public final class TrainedModels {
     static UUID key(Map<String, List<String>> examples, boolean extended) {
         return UUID.nameUUIDFromBytes(
                 (VERSION + " " + extended + " " + new TreeMap<>(examples)).getBytes(StandardCharsets.UTF_8));
+    }
+
+    Optional<CharacterModel> find(UUID key) {
+        return Optional.ofNullable(models.get(key));
     }
 }

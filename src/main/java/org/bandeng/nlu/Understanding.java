@@ -5,6 +5,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Position;
@@ -17,6 +18,9 @@ public interface Understanding {
 
     /** Returns a view that analyses each text once. It is meant for one turn. Such a view returns itself. */
     Understanding forOneTurn();
+
+    /** Returns the understanding for the rest of a turn that is in English. The FAQ and the corrections by staff then match nothing. */
+    Understanding inEnglish(EnglishClassifier categories, UnaryOperator<String> gloss);
 
     /** Returns the turn's analyses; outside a turn, new and empty ones. */
     TextAnalyses analyses();

@@ -58,6 +58,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
                     }
                     first.understanding().prepare(trained);
                     current = first;
+                    EnglishCategories.prepare(first.scripts());
                 },
                 task -> new Thread(task, "dialogs-loader").start());
     }
@@ -177,6 +178,7 @@ public class PublishedDialogs implements NoticeSource, SmartInitializingSingleto
             current = knowing.withScripts(knowing.scripts().withOlderOf(scripts()));
             refused = null;
         }
+        EnglishCategories.prepare(scripts());
     }
 
     /** Trains on the staff's corrections and activates the new model. */

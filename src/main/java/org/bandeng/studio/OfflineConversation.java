@@ -34,13 +34,13 @@ import org.bandeng.conversation.handler.CommandHandlers;
 import org.bandeng.conversation.handler.CorrectionHandlers;
 import org.bandeng.conversation.handler.DialogHandlers;
 import org.bandeng.conversation.handler.EmergencyHandlers;
-import org.bandeng.conversation.handler.EnglishHandlers;
 import org.bandeng.conversation.handler.FollowUpHandlers;
 import org.bandeng.conversation.handler.GeneralHandlers;
 import org.bandeng.conversation.handler.QuestionHandlers;
 import org.bandeng.conversation.handler.QuestionLimit;
 import org.bandeng.conversation.handler.SilenceHandler;
 import org.bandeng.conversation.inbound.InboundMessage;
+import org.bandeng.conversation.reply.EnglishReplies;
 import org.bandeng.conversation.state.DialogJson;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.DialogAction;
@@ -141,15 +141,16 @@ final class OfflineConversation {
 
     /** Gives the engine an event, a picture, a position or a silence. */
     TurnResult handle(Input input, Surroundings around) {
-        MessageContext context = context("", around);
+        MessageContext context = writesEnglish ? context("", around).inEnglish() : context("", around);
         DialogRunner dialogs = dialogs(around);
         Mono<TurnResult> turn = input instanceof Input.Silence silence
                 ? new SilenceHandler(dialogs, clock(around)).handle(context, silence.last())
                 : dialogs.runTurn(context, input)
                         .flatMap(result -> new QuestionLimit(dialogs).afterOtherMessage(result, context));
         return keep(turn.zipWith(
-                situation(context, around),
-                (result, situation) -> new EmergencyReplies(situation, "", context).applyTo(result)));
+                        situation(context, around),
+                        (result, situation) -> new EmergencyReplies(situation, "", context).applyTo(result))
+                .map(new EnglishReplies(context)::applyTo));
     }
 
     /** Nothing here waits for I/O, so the result is there at once. It is stored and read back, as between real messages. */
@@ -216,7 +217,6 @@ final class OfflineConversation {
         return new CommandExecutor(
                 List.of(
                         new DialogHandlers(dialogs),
-                        new EnglishHandlers(dialogs, actions),
                         new FollowUpHandlers(dialogs, actions, (category, topic, context) -> "", community),
                         new EmergencyHandlers(dialogs, actions, clock(around)),
                         new GeneralHandlers(dialogs, actions, clock(around)),

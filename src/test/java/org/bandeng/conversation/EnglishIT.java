@@ -29,11 +29,11 @@ class EnglishIT {
 
     @Test
     void theWholeLoopIsEnglish() {
-        assertThat(emma.says("The light is broken")).contains("Where is it?").doesNotContainPattern(CHINESE);
-        assertThat(emma.says("building 3, unit 2, room 501"))
-                .contains("Ticket " + number(), "building 3, unit 2, room 501");
-        assertThat(emma.says("It started on Monday")).isEqualTo("Added to ticket " + number() + ".");
-        assertThat(emma.sendsPicture("lamp")).isEqualTo("Added to ticket " + number() + ".");
+        assertThat(emma.says("The light is broken")).contains("Which building").doesNotContainPattern(CHINESE);
+        assertThat(apart(emma.says("building 3, unit 2, room 501")))
+                .contains("ticket " + number(), "building 3, unit 2, room 501");
+        assertThat(emma.says("It started on Monday")).contains("ticket " + number());
+        assertThat(emma.sendsPicture("lamp")).contains("photo").doesNotContainPattern(CHINESE);
         assertThat(tickets.each("summary"))
                 .singleElement()
                 .asString()
@@ -47,7 +47,7 @@ class EnglishIT {
 
         wang.resolves(number(), "New bulb");
         assertThat(push("is resolved")).contains("New bulb", "How did we do?", "Very satisfied");
-        assertThat(emma.taps("rate:" + number() + ":5", "Very satisfied")).startsWith("Thank you for rating");
+        assertThat(emma.taps("rate:" + number() + ":5", "Very satisfied")).contains("a score of 5");
         assertThat(tickets.each("status")).containsExactly("closed");
     }
 
@@ -69,7 +69,7 @@ class EnglishIT {
 
     @Test
     void aChineseSentenceChangesTheLanguageBack() {
-        emma.says("The light in building 3, unit 2 is broken");
+        reportsLamp();
         emma.says("已经坏了好几天了");
         emma.says("ok");
 
@@ -84,9 +84,7 @@ class EnglishIT {
                 .startsWith("Call 120")
                 .contains("chest")
                 .doesNotContainPattern(CHINESE);
-        assertThat(emma.says("building 3, unit 2, room 501"))
-                .startsWith("Call 120")
-                .contains("room 501");
+        assertThat(emma.says("building 3, unit 2, room 501")).contains("Call 120", "room 501");
         assertThat(emma.says("ok")).contains("chest");
 
         assertThat(tickets.each("urgent")).containsExactly(true);
@@ -97,13 +95,33 @@ class EnglishIT {
     void aPersonIsFetched() {
         emma.says("Can I speak to a real person?");
 
-        assertThat(emma.says("How do I pay the fee?")).startsWith("Our staff can read this");
+        assertThat(emma.says("How do I pay the fee?")).startsWith("Our staff can read");
         assertThat(program.value("select with_staff_since from resident where open_id = '" + emma.openId() + "'"))
                 .isNotNull();
     }
 
+    @Test
+    void aLampThatANeighbourHasReportedIsFollowed() {
+        TicketNumber lamp = TestResident.of(program).reports("11号楼4单元楼道灯坏了");
+
+        assertThat(emma.says("The stair light in building 11, unit 4 is broken"))
+                .contains("already reported")
+                .doesNotContainPattern(CHINESE);
+        assertThat(emma.says("yes, same one")).containsIgnoringCase("ticket " + lamp);
+        assertThat(tickets.each("number")).isEmpty();
+    }
+
+    private void reportsLamp() {
+        apart(emma.says("The light in building 3, unit 2 is broken"));
+    }
+
+    /** Other tests have reported a lamp there too. */
+    private String apart(String reply) {
+        return reply.contains("already reported") ? emma.says("no") : reply;
+    }
+
     private void resolvedLamp() {
-        emma.says("The light in building 3, unit 2 is broken");
+        reportsLamp();
         wang.does(TicketAction.ACCEPT, number(), "");
         wang.resolves(number(), "New bulb");
         push("is resolved");

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.UnaryOperator;
 import org.bandeng.directory.importer.FileDirectory;
 import org.bandeng.interpreter.learned.CommandModel;
 import org.bandeng.interpreter.learned.CommandModelTrainer;
@@ -22,7 +23,7 @@ final class InterpreterTrainer {
         MessageReader reader = new MessageReader(
                 release.understanding(), FileDirectory.demo(), null, LocalDateTime.of(2026, 11, 24, 10, 0));
         Queue<String> leftOut = new ConcurrentLinkedQueue<>();
-        new CommandModelTrainer(release.scripts(), release.notices(), reader)
+        new CommandModelTrainer(release.scripts(), release.notices(), reader, UnaryOperator.identity())
                 .train(LabelledTurn.shipped(), turn -> leftOut.add(turn.toJson()))
                 .write(Path.of("src/main/resources", CommandModel.FILE));
         Path list = Files.write(

@@ -43,6 +43,9 @@ class LearnedInterpreterTest {
         assertThat(CommandModel.shipped().trainedOn())
                 .as("run bin/train and commit the model")
                 .isEqualTo(CommandModelTrainer.digest(TRAINED));
+        assertThat(CommandModel.english().trainedOn())
+                .as("run bin/train and commit the English model")
+                .isEqualTo(CommandModelTrainer.digest(LabelledTurn.english()));
     }
 
     @Test

@@ -14,12 +14,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.LabelledTurn;
 import org.bandeng.nlu.danger.AdviceTopics;
 import org.bandeng.nlu.danger.AlarmDenial;
 import org.bandeng.nlu.danger.ClauseTimes;
 import org.bandeng.nlu.danger.EmergencyDetector;
+import org.bandeng.nlu.danger.EnglishDangerModel;
 import org.bandeng.nlu.danger.Hazard;
 import org.bandeng.nlu.danger.HazardWords;
 import org.bandeng.nlu.danger.LongMessageModel;
@@ -27,6 +29,7 @@ import org.bandeng.nlu.danger.MessageTimes;
 import org.bandeng.nlu.danger.RescueCalls;
 import org.bandeng.nlu.danger.TriageModel;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.publishing.EnglishCategories;
 import org.bandeng.yaml.ProblemsException;
 
 /**
@@ -62,6 +65,11 @@ final class ModelTrainer {
 
     private final ModelCache cache;
     private final List<TrainingData> inputs = TrainingData.all();
+    private final List<Map<String, List<String>>> english = List.of(
+            EnglishCategories.examples(DialogFiles.read(Path.of("dialogs")).scripts()),
+            TodayList.englishExamples(),
+            EnglishDangerModel.byHazard(),
+            EnglishDangerModel.byDanger());
     private int ready;
 
     private ModelTrainer(ModelCache cache) {
@@ -92,6 +100,9 @@ final class ModelTrainer {
         for (TrainingData data : inputs) {
             models.put(TrainedModels.key(data.examples(), data.extended()), train(data.examples(), data.extended()));
         }
+        for (Map<String, List<String>> examples : english) {
+            models.put(EnglishClassifier.key(examples), train(EnglishClassifier.hashed(examples), false));
+        }
         models.putAll(trainTriage());
         models.putAll(times.join());
         models.put(TrainedModels.key(EmergencyDetector.DANGER), danger.join());
@@ -109,7 +120,7 @@ final class ModelTrainer {
     }
 
     private synchronized void showProgress() {
-        System.out.printf("Model %d of %d is ready%n", ++ready, inputs.size() + FURTHER_MODELS);
+        System.out.printf("Model %d of %d is ready%n", ++ready, inputs.size() + english.size() + FURTHER_MODELS);
     }
 
     /**

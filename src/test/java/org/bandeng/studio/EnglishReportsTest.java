@@ -4,9 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.bandeng.interpreter.ForcedReadings.RELEASE;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bandeng.dialog.DialogAction;
+import org.bandeng.dialog.Translation;
+import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,27 +52,28 @@ class EnglishReportsTest {
     }
 
     @Test
-    void aDangerInUnknownWordsReachesAPerson() {
+    void aDangerWithoutAListedWordIsAskedAbout() {
         assertThat(talk.say("A worker touched the charger cable and is frozen stiff")
                         .reply())
                 .contains("120 (ambulance)");
-        assertThat(talk.done).contains(new DialogAction.HandOver());
+        assertThat(talk.say("yes").reply()).startsWith("Call");
+        assertThat(talk.opened()).extracting(DialogAction.OpenTicket::urgent).contains(true);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             the light in building 3 is broken | lighting | 幸福里3号楼
             No hot water in building 3, unit 2, room 501 | water-power-gas-heating | 幸福里3号楼2单元501
-            toilet clogged 5-1-302 | water-power-gas-heating | 幸福里5号楼1单元302
+            toilet clogged 5-1-302 | road-drainage | 幸福里5号楼1单元302
             The lift in Block Six, entrance 2 shakes | elevator | 幸福里6号楼2单元
             in 2 building 3 unit the elevator is slow | elevator | 幸福里2号楼3单元
             The charger in the underground parking is dead | ev-charging | 幸福里地下车库
             I live in building 2, unit 1 and a van is parked at the east gate | parking | 幸福里东门
-            Rubbish next to the lift, bldg 4, third floor | other | 幸福里4号楼3层
+            Rubbish next to the lift, bldg 4, third floor | sanitation | 幸福里4号楼3层
             The lamp at 幸福里7号楼1单元 is flickering all the time | lighting | 幸福里7号楼1单元
-            I live in 3-2-501 and my neighbour plays loud music | other | 幸福里3号楼2单元
+            I live in 3-2-501 and my neighbour plays loud music | noise | 幸福里3号楼2单元
             The bulb is dead. No. 12, Unit 3 | lighting | 幸福里12号楼3单元
-            The lamp in building 99 is out | lighting | 99号楼
+            The lamp in building 99 is out | lighting | 幸福里
             """)
     void findsCategoryAndPlace(String words, String category, String place) {
         talk.say(words);
@@ -78,26 +88,110 @@ class EnglishReportsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            It is next to the lift | AddToTicket
-            It has been broken for a week | AddToTicket
-            sorry, building 5 | AddToTicket LocateTicket
-            I live in building 5 | AddToTicket HandOver
-            The lamp in building 5 is broken | OpenTicket
+            It is next to the lift                        | AddToTicket
+            It has been broken for a week                 | AddToTicket
+            sorry, building 5                             | LocateTicket
+            The lamp in building 5 is broken              | OpenTicket
             The light at the east gate should be replaced | OpenTicket
-            My tap is leaking | OpenTicket
-            Any news on the light? | AddToTicket FindTickets
-            1013 | FindTickets
-            please cancel it | AddToTicket HandOver
+            My tap is leaking                             | OpenTicket
+            Any news on the light?                        | AddToTicket
+            1013                                          | ""
+            please cancel it                              | Withdraw
+            cancel ticket 1013                            | Withdraw
+            please come today                             | Prioritize
+            my number is 138 0000 1234                    | SaveContact AddToTicket
             """)
     void laterWordsStayUnlessTheyReportMore(String words, String actions) {
         talk.say("The light in building 3, unit 2 is broken");
         talk.say(words);
 
         assertThat(talk.done.stream()
-                        .filter(action -> !(action instanceof DialogAction.FindTicket))
+                        .filter(action -> !(action instanceof DialogAction.FindTicket
+                                || action instanceof DialogAction.FindSimilar
+                                || action instanceof DialogAction.KeepWords))
                         .map(action -> action.getClass().getSimpleName())
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(actions);
+    }
+
+    @Test
+    void theWritersHomeDoesNotMoveTheirTicket() {
+        talk.say("The light in building 3, unit 2 is broken");
+        talk.say("I live in building 5");
+
+        assertThat(talk.done).noneMatch(DialogAction.LocateTicket.class::isInstance);
+    }
+
+    @Test
+    void aComplaintAboutANeighbourIsNotPutAtTheWritersDoor() {
+        talk.say("my upstairs neighbour plays loud music");
+        talk.say("im in 4-3-501");
+
+        assertThat(talk.opened()).extracting(DialogAction.OpenTicket::placeText).containsExactly("幸福里4号楼3单元");
+    }
+
+    @Test
+    void twoFaultsInASentenceAreTwoTickets() {
+        talk.say("The lift in building 6 unit 1 is broken and there is rubbish at the west gate");
+
+        assertThat(talk.opened())
+                .extracting(DialogAction.OpenTicket::category, DialogAction.OpenTicket::placeText)
+                .containsExactly(tuple("elevator", "幸福里6号楼1单元"), tuple("sanitation", "幸福里西门"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"help", "what can you do?"})
+    void helpIsEnglishAndOpensNothing(String words) {
+        assertThat(talk.say(words).reply()).contains("status", "119").doesNotContainPattern("\\p{IsHan}");
+        assertThat(talk.opened()).isEmpty();
+    }
+
+    @Test
+    void everyLineOfAReportsScriptHasATranslation() throws IOException {
+        Pattern said = Pattern.compile("(?m)^\\s*(?:- )?(?:say|text): \"?([^|{\\s\"].*?)\"?$");
+        try (Stream<Path> files = Files.list(Path.of("dialogs/reports"))) {
+            List<String> lines = files.map(file ->
+                            RELEASE.texts().getOrDefault(file.getFileName().toString(), ""))
+                    .flatMap(script -> said.matcher(script).results())
+                    .map(found -> found.group(1))
+                    .toList();
+
+            assertThat(lines).hasSizeGreaterThan(30).allMatch(line -> Translation.of(RELEASE.notices())
+                    .of(line, place -> place)
+                    .isPresent());
+        }
+    }
+
+    @Test
+    void anEditedLineStaysChineseAndTheReplySaysSo() {
+        ForcedConversation edited =
+                with("lighting.yaml", RELEASE.texts().get("lighting.yaml").replace("是几号楼几单元，还是小区哪个位置？", "哪盏灯？"));
+
+        assertThat(edited.say("The light is broken").reply()).contains("哪盏灯？", "only in Chinese");
+    }
+
+    @Test
+    void anOfficesScriptOfTheLastReleaseStillWordsTheSteps() {
+        ForcedConversation edited = with("english.yaml", """
+                dialog: english
+                title: 英文
+                purpose: 自己的说法。
+                owner: 社区服务中心
+                on: english
+                steps:
+                  - say: "Ours: {english.step} {ticket.number}"
+                """);
+
+        assertThat(edited.say("The light in building 3, unit 2 is broken").reply())
+                .isEqualTo("Ours: report 1013");
+        assertThat(edited.opened()).hasSize(1);
+        assertThat(edited.say("It has been broken for a week").reply()).isEqualTo("Ours: note 1013");
+    }
+
+    private static ForcedConversation with(String file, String text) {
+        Map<String, String> texts = new HashMap<>(RELEASE.texts());
+        texts.put(file, text);
+        return new ForcedConversation(DialogRelease.of("dialogs", texts), Map.of());
     }
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import org.bandeng.knowledge.Enquiry;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.knowledge.OfficeAnswers;
 import org.bandeng.knowledge.PackagedAnswers;
+import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.passage.Passage;
 import org.bandeng.nlu.passage.PassageIndex;
 import org.bandeng.nlu.passage.Passages;
@@ -23,6 +24,7 @@ import org.bandeng.nlu.question.EverydayQuestions;
 import org.bandeng.nlu.question.Faq;
 import org.bandeng.nlu.question.OfficeFollowUp;
 import org.bandeng.publishing.DialogRelease;
+import org.bandeng.publishing.EnglishCategories;
 
 /**
  * Chooses the answer to a question. The office's word comes first: its own FAQ entry, a document, an everyday fact. Then comes the
@@ -115,6 +117,12 @@ public final class AnswerChoice {
     }
 
     private Optional<FoundAnswer> details() {
+        if (context.isEnglish()) {
+            Analysis.Guess asked =
+                    context.reader().understanding().categories(enquiry.words()).get(0);
+            return facts.allDetails()
+                    .filter(any -> asked.category().equals(EnglishCategories.OFFICE) && asked.isSure());
+        }
         Optional<OfficeFollowUp> followUp = followUp();
         if (followUp.isPresent()) {
             OfficeFollowUp asked = followUp.get();

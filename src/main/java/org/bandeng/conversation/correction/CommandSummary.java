@@ -17,7 +17,6 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
-import org.bandeng.interpreter.command.EnglishCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
@@ -152,21 +151,7 @@ public record CommandSummary(
         if (command instanceof GeneralCommand.Deny deny && deny.asked().kind() == Confirmation.Kind.DANGER) {
             return of(Verb.NO_DANGER, "", "");
         }
-        if (command instanceof EnglishCommand step) {
-            return switch (step.kind()) {
-                case GREETING -> of(Verb.START, "chat", "");
-                case THANKS -> of(Verb.START, "thanks", "");
-                default ->
-                    new CommandSummary(
-                            step.kind().verb(),
-                            "",
-                            step.ticket(),
-                            scripts.named(step.words().script())
-                                    .map(Script::title)
-                                    .orElse(""),
-                            false);
-            };
-        }
+
         Verb verb = VERBS.getOrDefault(command.getClass(), Verb.UNCLEAR);
         if (command instanceof FollowUpCommand.Schedule step) {
             return of(step);

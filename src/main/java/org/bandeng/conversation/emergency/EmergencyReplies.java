@@ -1,6 +1,7 @@
 package org.bandeng.conversation.emergency;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.conversation.MessageContext;
@@ -16,6 +17,7 @@ import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.policy.AlarmSubject;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.nlu.PlainText;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.AdviceTopics;
 import org.bandeng.nlu.danger.AlarmDenial;
@@ -90,7 +92,7 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
         CardReply reply = withdraws(alarm, decision)
                 ? reply(result, Line.AFTERWARDS, before, now, "")
                 : reply(result, line, before, now, words);
-        return Optional.of(subject.isAllOf(decision) ? reply.brief() : reply.whole());
+        return Optional.of(subject.isAllOf(decision) && !context.isEnglish() ? reply.brief() : reply.whole());
     }
 
     private static boolean asksAboutDanger(TurnResult result) {
@@ -109,7 +111,8 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
         boolean safe = asksAboutDanger(result)
                 ? AlarmDenial.saysSafe(words, analyses())
                 : unasked && AlarmDenial.plainlySaysSafe(words, analyses());
-        return (safe && !QuestionForms.isQuestion(words))
+        // Only Chinese words can be read as so plain an all-clear that the advice ends.
+        return (safe && !context.isEnglish() && !QuestionForms.isQuestion(words))
                 || (stored != null && stored.ticket().equals(alarm.number()) && stored.calledOffAt() != null);
     }
 
@@ -171,6 +174,25 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
     }
 
     private CardReply reply(TurnResult result, Line line, Triage before, Triage now, String text) {
+        if (context.isEnglish()) {
+            // The script's own advice is Chinese, and a second danger needs the room.
+            String advice = line == Line.AFTERWARDS
+                    ? situation.texts().render("english-afterwards", Map.of())
+                    : EnglishAdvice.of(situation.texts(), now.hazards());
+            if (line == Line.STANDING && now.hazards().equals(before.hazards())) {
+                advice = situation.texts().render("english-standing", Map.of("text", advice));
+            }
+            // Somebody who writes only SOS may not read English.
+            boolean unsure =
+                    line == Line.FIRST_ADVICE && !context.resident().writesEnglish() && !PlainText.isForeign(text);
+            List<String> chinese =
+                    unsure ? List.of(situation.texts().render("english-danger-unsure", Map.of())) : List.of();
+            return new CardReply(
+                    new CardAdvice(advice, chinese, "", "", false),
+                    true,
+                    result.without(ReplyPart.Kind.DANGER),
+                    situation.texts());
+        }
         boolean newCard = line == Line.FIRST_ADVICE || now.hazard() != before.hazard();
         return new CardReply(
                 CardAdvice.of(context.release(), line, before, now, text), newCard, result, situation.texts());

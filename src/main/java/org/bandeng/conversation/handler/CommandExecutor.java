@@ -11,6 +11,7 @@ import org.bandeng.conversation.Plan;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.correction.StoredInterpretation;
 import org.bandeng.conversation.emergency.EmergencyReplies;
+import org.bandeng.conversation.reply.EnglishReplies;
 import org.bandeng.conversation.reply.RepeatedQuestions;
 import org.bandeng.conversation.reply.SubjectReplies;
 import org.bandeng.conversation.state.StoredConversation;
@@ -59,9 +60,11 @@ public class CommandExecutor {
 
     /** Carries out the plan. Any text ends an open confirmation. */
     public Mono<TurnResult> execute(Plan plan, MessageContext given) {
-        if (plan.english()) {
-            return executeInEnglish(plan, given);
-        }
+        MessageContext context = plan.english() ? given.inEnglish() : given;
+        return carryOut(plan, context).map(new EnglishReplies(context)::applyTo);
+    }
+
+    private Mono<TurnResult> carryOut(Plan plan, MessageContext given) {
         Situation.Emergency open = plan.situation().emergency();
         StoredConversation before =
                 open == null ? given.before() : given.before().about(open.ticket(), clock.instant());
@@ -79,25 +82,12 @@ public class CommandExecutor {
                         .map(result -> subjects.applyTo(result, decision))
                         .map(result -> RepeatedQuestions.reword(result, given, decision.commands()))
                         .map(result -> cards.applyTo(result, decision))
+                        .flatMap(result -> new EnglishScript(dialogs, actions, context).applyTo(result, decision))
                         .map(result -> result.withInterpretation(StoredInterpretation.of(plan, decision))))
                 .next()
                 .switchIfEmpty(Mono.defer(() -> dialogs.runEvent("not-understood", context)
                         .flatMap(result -> withinLimit(result, Decision.of(), plan.situation(), context))
                         .map(cards::applyTo)));
-    }
-
-    /** The cards and rewordings are Chinese. So is an open question, which ends here: the plan has taken over its report. */
-    private Mono<TurnResult> executeInEnglish(Plan plan, MessageContext given) {
-        StoredConversation before = (given.isInDialog() ? given.before().withoutTop() : given.before())
-                .withConfirmation(null)
-                .withSubject(null)
-                .withAsked(List.of());
-        MessageContext context = given.with(before)
-                .withUnderstood(new MessageContext.Understood(plan.text(), List.of(), Map.of()).withEnglish(true));
-        return Flux.fromIterable(plan.decisions())
-                .concatMap(decision -> inOrder(decision.commands(), TurnResult.silent(before), context)
-                        .map(result -> result.withInterpretation(StoredInterpretation.of(plan, decision))))
-                .next();
     }
 
     /** Commands act beside a story, and take no words out of it. */

@@ -128,10 +128,7 @@ public class GeneralHandlers implements CommandHandlers {
         }
         ReplyPart reply = context.release()
                 .notices()
-                .part(
-                        noted || context.understood().english() ? ReplyPart.Kind.ADVICE : ReplyPart.Kind.ANSWER,
-                        command.notice(),
-                        Map.of());
+                .part(noted ? ReplyPart.Kind.ADVICE : ReplyPart.Kind.ANSWER, command.notice(), Map.of());
         return actions.execute(new DialogAction.HandOver(), context)
                 .then(Mono.defer(
                         () -> dialogs.say(context.with(context.before().withPassedOnAt(clock.instant())), reply)));

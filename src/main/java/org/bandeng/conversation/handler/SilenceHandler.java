@@ -92,7 +92,8 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
                 .orElseThrow();
         Input.Words words = report.opening();
         if (words.today()
-                || context.release().soundsLikeReport(words.text())
+                || context.release()
+                        .soundsLikeReport(context.reader().understanding().categories(words.text()))
                 || !report.answered().isEmpty()
                 || report.answers().containsKey(OpenReport.COMPLAINT)) {
             return true;

@@ -153,11 +153,6 @@ public record ChoiceSlot(Map<String, Option> options) implements SlotType {
         return matchByText(words);
     }
 
-    /** Whether the words are just the name of an option. */
-    public boolean isOptionName(String words) {
-        return uniqueMatch(String::equals, AnswerPatterns.normalize(words)).isPresent();
-    }
-
     /** Matches an option by text, trying the most reliable method first. Returns empty if none or several match. */
     Optional<String> matchByText(String words) {
         String plain = AnswerPatterns.normalize(words);

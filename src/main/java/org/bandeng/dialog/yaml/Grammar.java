@@ -123,7 +123,7 @@ final class Grammar {
             key("interrupts", Shape.FLAG, "在别的对话中间也能用这些词打断"),
             words("on", Shape.TEXTS, EVENTS, "发生什么事的时候开始"),
             key("examples", Shape.TEXTS, "居民会怎么说；机器照着学，开工单的脚本必须有"),
-            key("english examples", Shape.TEXTS, "居民用英文会怎么说；要紧的词至少在两句里出现"),
+            key("english examples", Shape.TEXTS, "居民用英文会怎么说，用来分类"),
             key("in passing", Shape.FLAG, "居民常在别的事里顺口提到它；一句话里有几件事时，不把它单独拆出来"),
             key("confidential", Shape.FLAG, "这类工单不放进公开数据（Open311），例如对邻居的投诉"),
             key("spreads", Shape.TEXTS, "说到这些词时，一个原因会让整个小区都有人来报，例如 停电；找同一件事时看整个小区，别的只看同一处"),

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.dialog.StandardReplies;
 import org.bandeng.dialog.Template;
+import org.bandeng.dialog.Translation;
 import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlFile;
@@ -58,7 +59,9 @@ final class PhrasesFile {
 
     static Template checkedTemplate(YamlMap map, String key, String text, Set<String> given, String what) {
         Template template = new Template(text);
+        // The table of translations repeats the lines of any script, with their variables.
         template.names().stream()
+                .filter(used -> !key.equals(Translation.TABLE))
                 .filter(used -> !given.contains(used))
                 .forEach(used -> map.problemAt(
                         key,

@@ -146,12 +146,15 @@ public record Clause(
     /** Returns what it says about the place of a ticket. The ticket's number looks like a room. */
     public Optional<PlaceChange> placeChange(KnownTicket ticket) {
         return once(ticket, () -> PlaceChangeReader.of(message.reader(), ticket)
-                .read(text.replaceAll("(?<![0-9元楼层] ?)" + Pattern.quote(ticket.number()) + "(?![0-9室])", " ")));
+                .read(message.analyses()
+                        .gloss(text)
+                        .replaceAll("(?<![0-9元楼层] ?)" + Pattern.quote(ticket.number()) + "(?![0-9室])", " ")));
     }
 
     /** Returns what it says about the place of the unfinished report. */
     public Optional<PlaceChange> placeChange(KnownPlace known, OpenQuestion.OfDialog asked) {
-        return new PlaceChangeReader(known, asked.opening(), asked.script()).read(text);
+        return new PlaceChangeReader(known, asked.opening(), asked.script())
+                .read(message.analyses().gloss(text));
     }
 
     /** Returns whether it names a place in so many words, which 我家 does not. */
@@ -160,7 +163,7 @@ public record Clause(
     }
 
     public PlaceHint hint() {
-        return once("hint", () -> PlaceHint.in(text));
+        return once("hint", () -> PlaceHint.in(message.analyses().gloss(text)));
     }
 
     public boolean accusesNeighbour(String script) {
@@ -278,7 +281,7 @@ public record Clause(
         return once(imagined, () -> {
             Situation other = imagined.toSituation(situation.scripts(), situation.texts(), message.reader());
             Message alone = Message.read(message.reader(), text, "", situation.scripts(), other.dialog());
-            return Labeller.shipped().labels(other, alone, LEAST_PROBABILITY);
+            return Labeller.of(message).labels(other, alone, LEAST_PROBABILITY);
         });
     }
 

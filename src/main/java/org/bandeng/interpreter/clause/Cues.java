@@ -7,10 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.chinese.Clauses;
+import org.bandeng.chinese.EnglishText;
 import org.bandeng.dialog.NotificationTexts;
 
 /** The cue words in a text, from the first to the last. */
 public record Cues(List<Found> found) {
+
+    /** The lists of {@code notices-english.yaml} that stand for a cue. */
+    private static final Map<Cue, String> ENGLISH_LISTS =
+            Map.of(Cue.CONNECTIVE, "new", Cue.ALSO, "also", Cue.PERSISTS, "not-fixed", Cue.MY_HOME, "home");
 
     /** The words of all cues, by their first character. */
     private static final LoadingCache<NotificationTexts, Map<Character, List<Found>>> INDEXES = Caffeine.newBuilder()
@@ -36,7 +42,22 @@ public record Cues(List<Found> found) {
                 }
             }
         }
+        if (EnglishText.isIn(text)) {
+            found.addAll(inEnglish(text, texts));
+        }
         return new Cues(found);
+    }
+
+    private static List<Found> inEnglish(String text, NotificationTexts texts) {
+        EnglishText words = EnglishText.of(text);
+        Stream<Found> announced = Clauses.cuts(text).stream()
+                .filter(at -> Clauses.beginsWithConnective(text.substring(at)))
+                .map(at -> new Found(Cue.CONNECTIVE, "", at));
+        Stream<Found> listed = ENGLISH_LISTS.entrySet().stream()
+                .filter(list ->
+                        words.hasAny(texts.words("english-" + list.getValue()).words()))
+                .map(list -> new Found(list.getKey(), "", list.getKey() == Cue.CONNECTIVE ? 0 : text.length()));
+        return Stream.concat(announced, listed).toList();
     }
 
     Stream<Found> of(Cue cue) {

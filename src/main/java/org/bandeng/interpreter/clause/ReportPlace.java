@@ -36,7 +36,7 @@ public record ReportPlace(MessageReader reader, String category, String report) 
     public ReportPlace {
         // The name of a compound such as 电梯苑 says nothing of where a problem is.
         reader = reader.forOneTurn();
-        report = reader.mask(report);
+        report = reader.understanding().analyses().gloss(reader.mask(report));
     }
 
     /** What a repairer still needs to find the problem. */

@@ -7,7 +7,7 @@ import org.bandeng.interpreter.Situation;
  * never interpreted again.
  */
 public sealed interface Command
-        permits DialogCommand, FollowUpCommand, CorrectionCommand, EmergencyCommand, EnglishCommand, GeneralCommand {
+        permits DialogCommand, FollowUpCommand, CorrectionCommand, EmergencyCommand, GeneralCommand {
 
     /** Returns whether it has one of the types. */
     default boolean is(Class<?>... types) {

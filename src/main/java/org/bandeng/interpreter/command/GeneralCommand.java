@@ -117,11 +117,8 @@ public sealed interface GeneralCommand extends Command {
         /** For words that their subject has got already. */
         public static final PassOn BESIDE_NOTE = new PassOn("passed-on-too");
 
-        public static final PassOn IN_ENGLISH = new PassOn("english-passed-on");
-        public static final PassOn BESIDE_ENGLISH_NOTE = new PassOn("english-passed-on-too");
-
         public boolean isBesideNote() {
-            return equals(BESIDE_NOTE) || equals(BESIDE_ENGLISH_NOTE);
+            return equals(BESIDE_NOTE);
         }
     }
 

@@ -1,16 +1,22 @@
 package org.bandeng.interpreter.english;
 
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.EnglishText;
 import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.nlu.Analysis;
+import org.bandeng.nlu.EnglishClassifier;
 import org.bandeng.nlu.PlainText;
+import org.bandeng.nlu.danger.EnglishSigns;
 import org.bandeng.notification.ChatQuestion;
 
 /** Decides in which language a message is answered. "ok", a number, a brand or pinyin changes nobody's language. */
-public record LanguageChoice(Situation situation, Message message) {
+public record LanguageChoice(Situation situation, Message message, Supplier<EnglishClassifier> categories) {
 
     private static final int SHORTEST_SENTENCE = 3;
 
@@ -21,24 +27,18 @@ public record LanguageChoice(Situation situation, Message message) {
     private static final Set<ChatQuestion.Type> FREE_TEXT =
             Set.of(ChatQuestion.Type.TEXT, ChatQuestion.Type.STATEMENTS, ChatQuestion.Type.DICTATION);
 
-    /** Returns whether the script {@code english} answers. An office without that script stays Chinese. */
+    /** Returns whether the turn is in English. An office without the script {@code english} stays Chinese. */
     public boolean isEnglish(boolean wroteEnglish) {
-        if (!(wroteEnglish || hasLatinWords())
-                || situation.scripts().forEvent("english").isEmpty()
-                || situation.isAskedBy("work")) {
+        if (situation.scripts().forEvent("english").isEmpty() || situation.isAskedBy("work")) {
             return false;
         }
-        if (!message.tap().isEmpty()) {
-            return wroteEnglish
-                    && (message.tap().matches("rate:[0-9]+:[1-5]")
-                            || (!situation.hasDraft()
-                                    && EnglishRules.menuStep(situation, message).isPresent()));
+        if (!message.tap().isEmpty() || !hasLatinWords()) {
+            return wroteEnglish && (!message.tap().isEmpty() || isOnlyAddress());
         }
-        EnglishMessage said = EnglishMessage.of(message, situation);
-        if (said.hazard().isPresent() && hasLatinWords()) {
-            return wroteEnglish || !isChineseAlarm(said);
+        if (EnglishSigns.in(message.written()).isPresent()) {
+            return wroteEnglish || !isChineseAlarm();
         }
-        return !needsChinese(said) && (wroteEnglish ? staysEnglish(said) : turnsEnglish(said));
+        return !needsChinese() && (wroteEnglish || turnsEnglish());
     }
 
     /** Returns whether the sender has written a Chinese sentence. A tap, a word of the menu or an address is none. */
@@ -54,51 +54,59 @@ public record LanguageChoice(Situation situation, Message message) {
                 || (message.isForeign() && TWO_WORDS.matcher(message.text()).find());
     }
 
-    /** Only the Chinese interpreter reads a danger in characters or pinyin, and the answer to its own confirmation. */
-    private boolean needsChinese(EnglishMessage said) {
-        boolean plainEnglish = chineseCharacters(message.written()) == 0
-                && (said.has("common") || said.category().isPresent() || situation.isInDanger());
-        return (situation.question(OpenQuestion.Source.CONFIRMATION).isPresent()
-                        && said.category().isEmpty())
-                || (!plainEnglish && !message.alarm().isEmpty());
+    /** Foreigners copy their address in Chinese. */
+    private boolean isOnlyAddress() {
+        return message.place().isOne()
+                && message.alarm().isEmpty()
+                && !AnswerPatterns.saysMoreThan(
+                        message.text(), message.place().one().name());
     }
 
-    private boolean staysEnglish(EnglishMessage said) {
-        if (!hasLatinWords()) {
-            return said.place().isOne()
-                    && !AnswerPatterns.describesProblem(message.text())
-                    && !situation.isTakingReport()
-                    && situation.ownOpenTickets().stream()
-                            .anyMatch(ticket -> ticket.isInTalk()
-                                    && ticket.placeId() == null
-                                    && PlainText.isForeign(ticket.words()));
-        }
-        // A number may answer a question of the Chinese features.
-        return message.isForeign() || situation.questions().stream().noneMatch(LanguageChoice::isJustAsked);
+    /** Only the Chinese detector reads a danger in characters or pinyin. */
+    private boolean needsChinese() {
+        return !message.alarm().isEmpty()
+                && (chineseCharacters(message.written()) > 0
+                        || !(has("common") || namesProblem() || situation.isInDanger()));
     }
 
-    private boolean turnsEnglish(EnglishMessage said) {
-        int words = said.without("courtesy").words().size();
-        if (situation.sender().staff()
-                || situation.isInDanger()
-                || words == 0
-                || awaitsFreeText()
-                || beginsInChinese()) {
+    private boolean turnsEnglish() {
+        if (situation.sender().staff() || situation.isInDanger() || awaitsFreeText() || beginsInChinese()) {
             return false;
         }
-        boolean request = said.has("status") || said.asksForPerson();
+        int words = lists().without(message.written(), "courtesy").words().size();
+        boolean request = has("status") || has("person") || (has("staff") && isOnly("staff", "opening"));
         if (isInChineseTalk()) {
-            return request ? words > 1 : said.has("common") && words > LONGEST_LABEL;
+            return request ? words > 1 : has("common") && words > LONGEST_LABEL;
         }
-        return request || (message.isForeign() && hasEnglishWords(said));
+        return request
+                || EnglishText.of(message.written()).words().contains("help")
+                || (words > 0 && message.isForeign() && hasEnglishWords());
     }
 
-    private static boolean hasEnglishWords(EnglishMessage said) {
-        return (said.has("common") && said.text().words().size() >= SHORTEST_SENTENCE)
-                || said.category().isPresent()
-                || said.has("fault")
-                || (said.has("address") && said.place().isOne())
-                || said.isOnly("opening", "courtesy");
+    private boolean hasEnglishWords() {
+        return (has("common") && EnglishText.of(message.written()).words().size() >= SHORTEST_SENTENCE)
+                || has("fault")
+                || (has("address") && !lists().address(message.written()).isEmpty())
+                || isOnly("opening", "courtesy")
+                || namesProblem()
+                || EnglishSigns.suspectedIn(message.written()).isPresent();
+    }
+
+    private boolean namesProblem() {
+        Analysis.Guess best = categories.get().guesses(message.written()).get(0);
+        return best.isSure() && situation.isScript(best.category(), Script::opensTicket);
+    }
+
+    private boolean has(String list) {
+        return lists().has(list, PlainText.withoutCodes(message.written()));
+    }
+
+    private boolean isOnly(String... lists) {
+        return lists().without(message.written(), lists).isEmpty();
+    }
+
+    private EnglishWords lists() {
+        return new EnglishWords(situation.texts(), message.reader().directory());
     }
 
     /** 电梯显示 out of service only quotes English. */
@@ -107,13 +115,13 @@ public record LanguageChoice(Situation situation, Message message) {
     }
 
     /** An alarm that has begun in Chinese goes on so, and a lift's display may say FIRE. Whoever asks with 吗 can read the question back. */
-    private boolean isChineseAlarm(EnglishMessage said) {
+    private boolean isChineseAlarm() {
         return situation
                         .openAlarm()
                         .filter(alarm -> !PlainText.isForeign(alarm.words()))
                         .isPresent()
                 || message.text().endsWith("吗")
-                || (said.text().words().size() == 1
+                || (EnglishText.of(message.written()).words().size() == 1
                         && isInChineseTalk()
                         && !message.alarm().isEmpty());
     }
@@ -131,10 +139,6 @@ public record LanguageChoice(Situation situation, Message message) {
                 .anyMatch(asked -> asked instanceof OpenQuestion.OfFeature feature
                         && feature.recency() != OpenQuestion.Recency.EARLIER
                         && FREE_TEXT.contains(feature.question().type()));
-    }
-
-    private static boolean isJustAsked(OpenQuestion question) {
-        return !(question instanceof OpenQuestion.OfFeature asked) || asked.recency() == OpenQuestion.Recency.ADJACENT;
     }
 
     private static long chineseCharacters(String text) {

@@ -1,4 +1,4 @@
-/** Reads the few English messages of the main loop by word lists and examples. The script {@code english} has the replies. */
+/** Chooses the language of a turn, and gives the ordinary readers what they need of an English text. */
 @NamedInterface("english")
 @NullMarked
 package org.bandeng.interpreter.english;

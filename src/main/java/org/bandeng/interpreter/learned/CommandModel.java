@@ -27,6 +27,8 @@ public final class CommandModel {
     /** The resource that {@code bin/train} writes. */
     public static final String FILE = "understanding/interpreter.bin";
 
+    public static final String ENGLISH_FILE = "understanding/interpreter-english.bin";
+
     /** The number of weights. Rows overlap, which does no harm while most weights are zero. */
     static final int SIZE = 1 << 23;
 
@@ -89,7 +91,16 @@ public final class CommandModel {
     }
 
     private static final class Shipped {
-        static final CommandModel MODEL = read();
+        static final CommandModel MODEL = read(FILE);
+    }
+
+    /** Returns the model for English, which is loaded with the first English message. */
+    public static CommandModel english() {
+        return English.MODEL;
+    }
+
+    private static final class English {
+        static final CommandModel MODEL = read(ENGLISH_FILE);
     }
 
     /** Returns the digest of the turns that it has learned from. */
@@ -201,9 +212,9 @@ public final class CommandModel {
         }
     }
 
-    private static CommandModel read() {
+    private static CommandModel read(String file) {
         try (DataInputStream in = new DataInputStream(
-                new BufferedInputStream(new GZIPInputStream(new ClassPathResource(FILE).getInputStream())))) {
+                new BufferedInputStream(new GZIPInputStream(new ClassPathResource(file).getInputStream())))) {
             String trainedOn = in.readUTF();
             List<Label> kinds = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--) {
@@ -214,7 +225,7 @@ public final class CommandModel {
             in.readFully(bytes);
             return new CommandModel(List.copyOf(kinds), new Quantised(bytes, unit), trainedOn);
         } catch (IOException e) {
-            throw new UncheckedIOException("The packaged " + FILE + " cannot be read", e);
+            throw new UncheckedIOException("The packaged " + file + " cannot be read", e);
         }
     }
 }

@@ -77,9 +77,18 @@ public record LabelledTurn(
 
     /** Reads the turns that come with the program. */
     public static List<LabelledTurn> shipped() {
+        return in("turns");
+    }
+
+    /** Reads the English turns that come with the program. */
+    public static List<LabelledTurn> english() {
+        return in("turns/english");
+    }
+
+    private static List<LabelledTurn> in(String folder) {
         try {
-            Resource[] files =
-                    new PathMatchingResourcePatternResolver().getResources("classpath*:understanding/turns/*.jsonl");
+            Resource[] files = new PathMatchingResourcePatternResolver()
+                    .getResources("classpath*:understanding/" + folder + "/*.jsonl");
             Arrays.sort(files, Comparator.comparing(file -> String.valueOf(file.getFilename())));
             List<LabelledTurn> turns = new ArrayList<>();
             for (Resource file : files) {

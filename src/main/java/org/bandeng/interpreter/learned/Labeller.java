@@ -16,8 +16,12 @@ public record Labeller(CommandModel model) {
         return new Labeller(CommandModel.shipped());
     }
 
-    /**
-     * Returns the commands that a situation allows, one for each target and without words.
+    /** Returns the labeller for the language of a message. */
+    public static Labeller of(Message message) {
+        return new Labeller(message.isEnglish() ? CommandModel.english() : CommandModel.shipped());
+    }
+
+    /** Returns the commands that a situation allows, one for each target and without words.
      *
      * @param whole true for a whole message, false for a part beside another command
      */

@@ -3,6 +3,7 @@ package org.bandeng.interpreter.policy;
 import java.util.List;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.Command;
@@ -29,7 +30,7 @@ record MoveAwayRule(Turn turn, Situation situation, Clause said, Decision decisi
 
     /** Beside a ticket, 搬走了 is more likely about the clutter, so the model decides. */
     private boolean seemsGone() {
-        boolean idle = turn.subject() == null
+        boolean idle = (turn.subject() == null || turn.subject() instanceof Subject.OfFeature)
                 && !turn.withStaff()
                 && !situation.sender().staff();
         return (idle && (said.isListed("move-away") || said.probability(Label::isMoveAway) >= Thresholds.LIKELY))

@@ -104,11 +104,8 @@ public enum Rule implements Coded {
     }
 
     Turn applyTo(Turn turn) {
-        return scope.covers(turn) && !(isLeftToClerk() && turn.withStaff()) ? change.apply(turn) : turn;
-    }
-
-    /** While a clerk has the conversation, they see to these themselves. */
-    private boolean isLeftToClerk() {
-        return this == MERGE || this == OTHER_PROBLEM || this == UNKNOWN_TICKET || this == UNSURE_WORDS;
+        // While a clerk has the conversation, they see to these themselves.
+        boolean leftToClerk = this == MERGE || this == OTHER_PROBLEM || this == UNKNOWN_TICKET || this == UNSURE_WORDS;
+        return scope.covers(turn) && !(leftToClerk && turn.withStaff()) ? change.apply(turn) : turn;
     }
 }

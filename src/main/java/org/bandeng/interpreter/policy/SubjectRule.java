@@ -138,7 +138,7 @@ record SubjectRule(
 
     /** A feature may decline a question or a note. So these are only attempted, and the decision stays behind them. */
     List<Decision> attempts() {
-        if (turn.takesOffer()) {
+        if (turn.takesOffer() || (turn.message().isEnglish() && turn.message().mayTellOfHarm())) {
             return List.of();
         }
         if (subject instanceof Subject.OfFeature about && about.kind() == Subject.Kind.FEATURE) {

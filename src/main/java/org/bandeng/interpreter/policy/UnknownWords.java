@@ -27,6 +27,11 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
         if (decision.has(EmergencyCommand.RaiseAlarm.class)) {
             return foreign ? with(new GeneralCommand.Inform("alarm-english"), decision.commands().stream()) : decision;
         }
+        if (turn.message().isEnglish()
+                && turn.message().mayTellOfHarm()
+                && decision.has(GeneralCommand.MessageToStaff.class)) {
+            return Decision.of(new GeneralCommand.Inform("english-with-staff"));
+        }
         if (turn.isExact() || turn.withStaff() || turn.situation().isInDanger() || decision.mayDecline()) {
             return decision;
         }
@@ -53,7 +58,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
             return decision.flatMap(command -> turn.isSmallTalk(command) ? Stream.empty() : Stream.of(command))
                     .map(command -> fitsNothing(command) && !turn.isAsked() ? passOn() : command);
         }
-        if (turn.isAside() && turn.message().mayTellOfHarm() && decision.any(Command::addsWords)) {
+        if (mayHideHarm()) {
             return with(passOn(), decision.commands().stream());
         }
         Command only = decision.only();
@@ -65,6 +70,15 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
         }
         // What may be a report still gets the question what has happened.
         return with(passOn(), Stream.of(only).filter(any -> isLikely(Thresholds.MAYBE_REPORT) || said.statesFault()));
+    }
+
+    /** The English detector has learned from fewer examples, so there a note or a vague report with such words gets a reader too. */
+    private boolean mayHideHarm() {
+        boolean english = turn.message().isEnglish();
+        return (turn.isAside() || english)
+                && turn.message().mayTellOfHarm()
+                && decision.any(command ->
+                        command.addsWords() || (english && turn.startsReport(command) && !said.statesFault()));
     }
 
     /** A standard answer would end the matter, although the words may only resemble its question: 东西又坏了. */

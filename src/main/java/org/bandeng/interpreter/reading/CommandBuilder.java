@@ -160,8 +160,12 @@ public final class CommandBuilder {
         List<String> kinds = all.stream()
                 .filter(label -> label.verb() == Verb.UPDATE_EMERGENCY)
                 .map(Label::kind)
-                // A guess never withholds the numbers to call.
-                .map(kind -> kind.equals("called") && !RescueCalls.isStated(open.kind(), message.text()) ? "" : kind)
+                // A guess never withholds the numbers to call. The English advice always has them.
+                .map(kind -> kind.equals("called")
+                                && !message.isEnglish()
+                                && !RescueCalls.isStated(open.kind(), message.text())
+                        ? ""
+                        : kind)
                 .toList();
         Optional<Label> place =
                 all.stream().filter(label -> label.verb() == Verb.RELOCATE).findFirst();

@@ -12,6 +12,7 @@ import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.ValueType;
 import org.bandeng.dialog.YesNo;
@@ -30,7 +31,7 @@ import org.bandeng.interpreter.command.Repair;
 import org.bandeng.notification.ChatQuestion;
 
 /** Reads what needs no model: taps, codes, numbers, the scripts' start phrases and the exact words of an answer. */
-public record ExactCommands(Situation situation, Message message) {
+public record ExactCommands(Situation situation, Message message, List<Command> found) {
 
     /** The id of a tapped survey choice: rate:TICKET:SCORE. */
     private static final TextPattern TAPPED_RATING = TextPattern.compile("rate:([0-9]{2,15}):([1-5])");
@@ -58,17 +59,25 @@ public record ExactCommands(Situation situation, Message message) {
         return ofId(message.tap(), GeneralCommand.Feature.Trigger.TAP);
     }
 
-    /** An id with a colon names a question. A button of the account's menu names a script, and is read like its phrase. */
+    /** An id with a colon names a question. A button of the account's menu has none, and is read like its caption. */
     Optional<Command> outdatedTap() {
-        return message.tap().contains(":")
-                        && message.alarm().isEmpty()
-                        && situation
-                                .scripts()
-                                .startedBy(message.written())
-                                .filter(Script::opensTicket)
-                                .isEmpty()
+        boolean answers = message.tap().startsWith("rate:")
+                || RatingParser.parse(message.text()).isPresent()
+                || YesNo.of(message.text()).isAnswer();
+        return message.tap().contains(":") && answers
                 ? Optional.of(new GeneralCommand.Inform("tap-outdated"))
                 : Optional.empty();
+    }
+
+    /** Returns the commands that features have found in this way. */
+    List<Command> ofFeatures(GeneralCommand.Feature.Trigger trigger) {
+        return found.stream()
+                .filter(command -> command instanceof GeneralCommand.Feature feature && feature.trigger() == trigger)
+                .toList();
+    }
+
+    ExactTicketCommands tickets() {
+        return new ExactTicketCommands(situation, message);
     }
 
     /** Reads the id of a feature's button or QR code: NAME:NUMBER or NAME:NUMBER:WORDS. */
@@ -87,6 +96,7 @@ public record ExactCommands(Situation situation, Message message) {
 
     private List<OpenQuestion.OfFeature> featureQuestions() {
         return situation.questions().stream()
+                .filter(question -> !message.tap().contains(":"))
                 .filter(OpenQuestion.OfFeature.class::isInstance)
                 .map(OpenQuestion.OfFeature.class::cast)
                 .toList();

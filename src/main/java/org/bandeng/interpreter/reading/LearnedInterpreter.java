@@ -34,7 +34,8 @@ public record LearnedInterpreter(Labeller labeller) {
                                 .filter(match -> !match.value().isEmpty())
                                 .isPresent());
         // A vote with a reason stays a vote, however much the reason sounds like a report.
-        List<Labeller.Reading> readings = labeller.labels(situation, message, namesOption ? 1e-9 : LEAST_PROBABILITY);
+        List<Labeller.Reading> readings = (message.isEnglish() ? Labeller.of(message) : labeller)
+                .labels(situation, message, namesOption ? 1e-9 : LEAST_PROBABILITY);
         Optional<Interpretation> decisive = readings.stream()
                 .findFirst()
                 .filter(best -> !namesOption && best.probability() >= DECISIVE)

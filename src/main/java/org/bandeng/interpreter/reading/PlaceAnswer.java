@@ -2,9 +2,13 @@ package org.bandeng.interpreter.reading;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.bandeng.community.Place;
+import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
@@ -12,6 +16,7 @@ import org.bandeng.interpreter.clause.EarlierPlace;
 import org.bandeng.interpreter.clause.PartialAddress;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.english.EnglishWords;
 
 /** Completes the answer to a report's question for the place with the unit, floor or room that was named before. */
 public record PlaceAnswer(Situation situation, Message message, OpenQuestion.OfDialog asked) {
@@ -42,6 +47,23 @@ public record PlaceAnswer(Situation situation, Message message, OpenQuestion.OfD
                             earlier.sharedWith(Clause.of(situation, message).read(words), asked.script()))
                     .map(place -> answer(words, place))
                     .orElseGet(() -> new DialogCommand.AddDetail(words));
+        }
+        return withBuilding(words, said);
+    }
+
+    private Command withBuilding(Input.Words words, PlaceMatch said) {
+        Place door = said.isOne() ? message.reader().placeWithId(said.one().value()) : null;
+        if (door != null
+                && message.isEnglish()
+                && NeighbourComplaint.in(asked.script(), asked.opening()).isPresent()) {
+            // The room may be the complainant's own, so it stays in the text.
+            return answer(words, MessageReader.only(door, ""));
+        }
+
+        if (!said.named()
+                && message.isEnglish()
+                && new EnglishWords(situation.texts(), message.reader().directory()).isSpot(words.text())) {
+            return answer(words, new PlaceMatch(List.of(new Candidate("", words.text())), true, true));
         }
         PartialAddress parts = new PartialAddress(
                 message.reader(),

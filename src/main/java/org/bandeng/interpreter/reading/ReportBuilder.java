@@ -27,6 +27,7 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Repair;
+import org.bandeng.interpreter.english.EnglishWords;
 import org.bandeng.nlu.question.Faq;
 
 /**
@@ -73,8 +74,13 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
                 ticket.map(first ->
                         report(words.place().named() ? words : message.reader().atPlaceOf(first, words)));
             case "today", "outage" -> Optional.of(report(words.forToday(true)));
-            default -> Optional.of(report(words));
+            default -> Optional.of(report(isListedForToday(words) ? words.forToday(true) : words));
         };
+    }
+
+    private boolean isListedForToday(Input.Words words) {
+        return message.isEnglish()
+                && new EnglishWords(situation.texts(), message.reader().directory()).has("today", words.text());
     }
 
     /** Starts a script by its exact phrase. An address or a subject that came just before belongs to the report. */

@@ -96,7 +96,7 @@ public final class DangerSigns {
     }
 
     /** Returns a doubtful sign of a kind. It has no number to call if the kind has no listed signs. */
-    static Sign doubtful(String kind) {
+    public static Sign doubtful(String kind) {
         return SHIPPED.sign(kind, true);
     }
 

@@ -141,7 +141,7 @@ public final class EmergencyDetector {
      */
     public record Danger(String kind, double probability) {
 
-        static final Danger NONE = new Danger("", 0);
+        public static final Danger NONE = new Danger("", 0);
     }
 
     /** Detects a current emergency in the text. */

@@ -10,12 +10,19 @@ import java.util.stream.Stream;
 import org.bandeng.chinese.EnglishText;
 import org.bandeng.nlu.PlainText;
 
-/** Finds the plain English words of danger that {@code understanding/danger-english.yaml} lists. */
+/** Finds danger in English: first by the plain words that {@code understanding/danger-english.yaml} lists, and else by a model. */
 public final class EnglishSigns {
 
     /** The characters before a sign that can deny it or put it in the past. */
     private static final int LOOK_BACK = 60;
 
+    /** The probabilities from which the model's guess raises the alarm, and is asked about. */
+    private static final double TO_ALARM = 0.85;
+
+    private static final double TO_ASK = 0.4;
+
+    private static final Pattern ALL_CLEAR = Pattern.compile(
+            "(?i)no(?:body| ?one)(?:.s| is| was)? (?:trapped|stuck|hurt|injured)|not (?:urgent|an emergency)");
     private static final Pattern LATIN_WORD = Pattern.compile("[A-Za-z]{3}");
     private static final EnglishSigns SHIPPED =
             new EnglishSigns(WordFiles.read("understanding/danger-english.yaml", WordLists.class));
@@ -77,7 +84,28 @@ public final class EnglishSigns {
     }
 
     private static Stream<Hazard> stated(String message) {
-        return LATIN_WORD.matcher(message).find() ? SHIPPED.find(plain(message)) : Stream.empty();
+        List<Hazard> listed = LATIN_WORD.matcher(message).find()
+                ? SHIPPED.find(plain(message)).toList()
+                : List.of();
+        // Where a listed word is denied or past, the model may only ask.
+        return listed.isEmpty() && EnglishText.isIn(message) && !isMentionedIn(message)
+                ? learned(message, TO_ALARM).stream()
+                : listed.stream();
+    }
+
+    /** Removes words such as "nobody is trapped", which only reassure. */
+    public static String withoutAllClear(String message) {
+        return ALL_CLEAR.matcher(message).replaceAll("");
+    }
+
+    /** Finds the hazard that is worth a question. */
+    public static Optional<Hazard> suspectedIn(String message) {
+        return in(message).or(() -> learned(message, TO_ASK));
+    }
+
+    /** A single word says too little to guess from. */
+    private static Optional<Hazard> learned(String message, double least) {
+        return EnglishText.isIn(message) ? EnglishDangerModel.in(message, least) : Optional.empty();
     }
 
     /** Returns whether the message has a sign at all, be it denied, feared or past. */

@@ -30,6 +30,8 @@ public record EnglishTicketFormatter(NotificationTexts texts, PlaceDirectory dir
         values.put("ticket.place", place);
         values.put("ticket.due", deadline);
         values.put("due", deadline);
+        Instant done = ticket.assignment().resolveBy();
+        values.put("ticket.done", done == null ? "" : DEADLINE.format(done.atZone(zone)));
         values.put("title", title(ticket) + (place.isEmpty() ? "" : ", " + place));
         values.put("text", texts.render("english-status-" + TicketFormatter.statusCode(ticket), values));
         values.put("ticket.line", texts.render("english-line", values));

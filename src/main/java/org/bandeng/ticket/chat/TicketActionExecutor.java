@@ -355,9 +355,7 @@ class TicketActionExecutor implements DialogActionExecutor {
         Ticket seen = ticket.asSeenBy(context.resident().id(), context.directory());
         Map<String, String> values =
                 formatter.forResidents().scriptVariables(seen, context.release().notices());
-        return context.understood().english()
-                ? formatter.inEnglish(context.directory()).translate(values, seen)
-                : values;
+        return context.isEnglish() ? formatter.inEnglish(context.directory()).translate(values, seen) : values;
     }
 
     private Mono<Map<String, String>> similar(DialogAction.FindSimilar similar, MessageContext context) {
@@ -373,14 +371,16 @@ class TicketActionExecutor implements DialogActionExecutor {
                         "similar.number",
                         ticket.number().toString(),
                         "similar.line",
-                        formatter
-                                .forResidents()
-                                .lineForNeighbour(
-                                        ticket,
-                                        placeOf(ticket, context)
-                                                .map(Place::fullName)
-                                                .orElse(""),
-                                        context.release())))
+                        context.isEnglish()
+                                ? scriptVariables(ticket, context).getOrDefault("ticket.line", "")
+                                : formatter
+                                        .forResidents()
+                                        .lineForNeighbour(
+                                                ticket,
+                                                placeOf(ticket, context)
+                                                        .map(Place::fullName)
+                                                        .orElse(""),
+                                                context.release())))
                 .defaultIfEmpty(Map.of("similar.number", "", "similar.line", ""));
     }
 
@@ -553,7 +553,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     private Input.Outcome outcome(List<Ticket> found, MessageContext context) {
-        List<Candidate> offered = context.understood().english()
+        List<Candidate> offered = context.isEnglish()
                 ? formatter.inEnglish(context.directory()).candidates(found)
                 : formatter.forResidents().candidates(found, context.release().notices());
         long open = found.stream().filter(ticket -> ticket.status().isOpen()).count();

@@ -102,8 +102,10 @@ public class SimilarTickets {
                                 place.id(),
                                 places,
                                 clock.instant().minus(RECENT)))
-                .filter(open ->
-                        spreads || !areDifferentFlats(words, open.words().words()))
+                .filter(open -> spreads
+                        || !areDifferentFlats(
+                                analyses.gloss(words),
+                                analyses.gloss(open.words().words())))
                 .filter(open -> !isInOneFlat(words)
                         && !isInOneFlat(
                                 open.words().words() + " " + open.words().summary()))
@@ -149,7 +151,8 @@ public class SimilarTickets {
             return Optional.empty();
         }
         String told = analyses.withoutPersonalData(words);
-        if (told.length() < MIN_TEXT_LENGTH && least == SAME_PLACE_THRESHOLD) {
+        // English words cannot be compared with Chinese ones, so the category and the place have to do.
+        if ((told.length() < MIN_TEXT_LENGTH || analyses.isEnglish()) && least == SAME_PLACE_THRESHOLD) {
             return open.stream().map(Open::number).findFirst();
         }
         TextVector vector = comparison.vectorizer().vector(told, analyses);

@@ -169,9 +169,7 @@ class TicketNotifications {
                         name -> weChatOf(event.actor().staff()).flatMapMany(actor -> reporters(ticket, event, notice)
                                 .filter(resident -> chosen.test(resident) && !resident.equals(actor.orElse(null)))
                                 .flatMap(residents::find)
-                                .filter(resident -> !resident.isErased()
-                                        && shouldNotify(resident, notice)
-                                        && !isInEnglishReply(event, resident))
+                                .filter(resident -> !resident.isErased() && shouldNotify(resident, notice))
                                 .concatMap(resident -> places.directory()
                                         .map(directory -> message(
                                                 ticket.asSeenBy(resident.id(), directory),
@@ -183,11 +181,6 @@ class TicketNotifications {
                                         .flatMap(message -> outbox.put(
                                                 isRoutine(notice, event) ? message.keepingReserve() : message)))))
                 .then();
-    }
-
-    /** The English reply to a new place has the new deadline. */
-    private static boolean isInEnglishReply(TicketEvent event, Resident resident) {
-        return resident.writesEnglish() && event.action() == TicketAction.RELOCATE && isOwnAction(event, resident.id());
     }
 
     /** These leave the last of WeChat's five messages for the acceptance or the result. */

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.NotificationTexts;
@@ -27,7 +28,8 @@ import org.bandeng.interpreter.command.Label;
  *
  * @param reader reads the turns' places with the directory that they were written for
  */
-public record CommandModelTrainer(Scripts scripts, NotificationTexts texts, MessageReader reader) {
+public record CommandModelTrainer(
+        Scripts scripts, NotificationTexts texts, MessageReader reader, UnaryOperator<MessageReader> language) {
 
     private static final int EPOCHS = 5;
 
@@ -104,7 +106,7 @@ public record CommandModelTrainer(Scripts scripts, NotificationTexts texts, Mess
     }
 
     private Optional<Example> example(LabelledTurn turn, List<Label> kinds) {
-        MessageReader own = turn.situation().reader(reader).forOneTurn();
+        MessageReader own = language.apply(turn.situation().reader(reader).forOneTurn());
         Situation situation = own.mask(turn.situation().toSituation(scripts, texts, own));
         Message message = Message.read(own, turn.message(), "", scripts, situation.dialog());
         Lattice lattice = Lattice.of(situation, message, kinds);

@@ -75,12 +75,13 @@ class TopicRemarks {
     /** One clause that answers the invitation is no opinion, although 下午的会我参加 may share a word with an option. */
     private boolean isAboutMeeting(Said said, TopicAnswer answer) {
         boolean replies = meetings.mayAnswer(said.topic, said.words, said.context);
-        return answer.isOnTopic() || answer.likely().isPresent()
-                ? replies
-                        && Clauses.of(said.words).size() == 1
-                        && !answer.takesSide()
-                        && answer.chosen().isEmpty()
-                : replies || said.topic.chairId() != null;
+        if (answer.isOnTopic() || answer.likely().isPresent()) {
+            return replies
+                    && Clauses.of(said.words).size() == 1
+                    && !answer.takesSide()
+                    && answer.chosen().isEmpty();
+        }
+        return replies || said.topic.chairId() != null;
     }
 
     private Mono<Notice> opinionInPoll(Said said, Poll poll, boolean voted, TopicAnswer answer) {

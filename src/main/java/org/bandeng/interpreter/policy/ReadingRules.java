@@ -159,7 +159,7 @@ record ReadingRules(Turn turn, Readings readings) {
         Predicate<Label> today = label -> label.isReport() && (label.kind().equals("today") || label.isOutage());
         double whole = readings.labelled(today).total();
         // A story about fees, a monopoly or the like has nothing to repair today, however one of its clauses sounds.
-        double needed = turn.starts(start, Script::isConcrete) ? Thresholds.MAYBE_TODAY : Thresholds.TO_ACT;
+        double needed = turn.starts(start, Script::isConcrete) ? Thresholds.MAYBE_TODAY : Thresholds.IN_STORY;
         boolean pressing = new Sentences(turn.said())
                 .opening()
                 .map(first -> whole >= Thresholds.IN_STORY

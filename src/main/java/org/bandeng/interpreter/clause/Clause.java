@@ -145,10 +145,9 @@ public record Clause(
 
     /** Returns what it says about the place of a ticket. The ticket's number looks like a room. */
     public Optional<PlaceChange> placeChange(KnownTicket ticket) {
+        String number = "(?<![0-9元楼层] ?)" + Pattern.quote(ticket.number()) + "(?![0-9室])";
         return once(ticket, () -> PlaceChangeReader.of(message.reader(), ticket)
-                .read(message.analyses()
-                        .gloss(text)
-                        .replaceAll("(?<![0-9元楼层] ?)" + Pattern.quote(ticket.number()) + "(?![0-9室])", " ")));
+                .read(message.analyses().gloss(text).replaceAll(number, " ")));
     }
 
     /** Returns what it says about the place of the unfinished report. */

@@ -25,3 +25,48 @@ stories:
       - resident: human
         does: [HandOver]
         bot: [/^I have passed you to our staff/]
+
+  - case: 补充情况
+    turns:
+      - resident: The light in building 3, unit 2 is broken
+        opens: { category: lighting }
+        bot: [/^Registered as ticket/, /status/]
+      - resident: It has been like this for a week
+        does: [AddToTicket]
+        bot: [/Added to ticket/]
+
+  - case: 没说地点就问
+    turns:
+      - resident: I want to report a problem
+        bot: [/What exactly is wrong/]
+      - resident: The tap is dripping
+        bot: [/^Which building/]
+      - resident: at my home
+        opens: { category: water-power-gas-heating }
+        bot: [/^Registered as ticket/, /status/, /place is still missing/]
+
+  - case: 只说了楼号
+    turns:
+      - resident: the light in building 3 is broken
+        opens: { category: lighting, place: 幸福里3号楼 }
+        bot: [/^Registered as ticket/, /status/, /^Which unit/]
+      - resident: unit 2, room 501
+        does: [LocateTicket]
+        bot: [/room 501/]
+
+  - case: 查进度
+    outcome: { tickets.count: "1", tickets: Ticket 1013 (lighting) is resolved. }
+    turns:
+      - resident: Any news?
+        bot: [/Ticket 1013 .lighting. is resolved/]
+
+  - case: 没登记过
+    outcome: { tickets.count: "0", tickets: "" }
+    turns:
+      - resident: status
+        bot: [/^You have no tickets/]
+
+  - case: 问办公时间
+    turns:
+      - resident: What are your opening hours?
+        bot: [/Opening hours.*Mon/]

@@ -137,7 +137,7 @@ english-also-words: also/broken too/out too/as well/same problem/same thing/same
 english-correction-words: I meant/I mean/correction/wrong building/wrong unit/wrong address/my mistake/typo/not building/not in building/not unit/not room
 english-address-words: building/block/bldg/unit/room/flat/apartment/floor/east/west/south/north/gate/underground/garage/central/square/it's/it/is/in/at/the/no/not/sorry/oops/actually/should be
 # 没说地点时，用登记的住址。
-english-home-words: my flat/my apartment/my home/my room/my kitchen/my bathroom/my toilet/my sink/my tap/my shower/my radiator/my ceiling/my socket/my bedroom/my balcony/my door/my building/our flat/our apartment/our kitchen/our bathroom/our building/at home
+english-home-words: my place/my house/my flat/my apartment/my home/my room/my kitchen/my bathroom/my toilet/my sink/my tap/my shower/my radiator/my ceiling/my socket/my bedroom/my balcony/my door/my building/our flat/our apartment/our kitchen/our bathroom/our building/at home
 # “当天办”的单子之外，有这些词的也当天办。
 english-today-words: burst/flooded/flooding/gushing/pouring/sewage/no water/no power/no electricity/no heating/power cut/power outage/blackout/pitch dark/pitch black/completely dark/all the lights/fire lane/fire exit/blocking my car/blocked in/in my parking/in my spot/in my space/through the ceiling/from the ceiling/exposed wire/exposed wires/wheelchair/locked out/heating is not working/heating is off/heating is broken/radiators are cold
 # 也许有人有危险：有这些词的话不当闲聊。

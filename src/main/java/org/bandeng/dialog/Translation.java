@@ -131,6 +131,7 @@ public final class Translation {
         }
         return of(text, places).or(() -> byTerms(text)).orElseGet(() -> Stream.of(text.split("[，、]", -1))
                 .map(item -> whole(item, places).orElseGet(() -> places.apply(item)))
+                .filter(item -> !item.isEmpty())
                 .collect(Collectors.joining(", ")));
     }
 

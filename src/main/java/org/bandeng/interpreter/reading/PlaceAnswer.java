@@ -52,7 +52,8 @@ public record PlaceAnswer(Situation situation, Message message, OpenQuestion.OfD
     }
 
     private Command withBuilding(Input.Words words, PlaceMatch said) {
-        Place door = said.isOne() ? message.reader().placeWithId(said.one().value()) : null;
+        EnglishWords english = new EnglishWords(situation.texts(), message.reader().directory());
+Place door = said.isOne() ? message.reader().placeWithId(said.one().value()) : null;
         if (door != null
                 && message.isEnglish()
                 && NeighbourComplaint.in(asked.script(), asked.opening()).isPresent()) {
@@ -60,9 +61,12 @@ public record PlaceAnswer(Situation situation, Message message, OpenQuestion.OfD
             return answer(words, MessageReader.only(door, ""));
         }
 
-        if (!said.named()
-                && message.isEnglish()
-                && new EnglishWords(situation.texts(), message.reader().directory()).isSpot(words.text())) {
+        // "At my home" is no place without its building.
+        if (said.places().isEmpty() && message.isEnglish() && english.has("home", words.text())) {
+            return new DialogCommand.AddDetail(words);
+        }
+        if (!said.named() && message.isEnglish()
+                && english.isSpot(words.text())) {
             return answer(words, new PlaceMatch(List.of(new Candidate("", words.text())), true, true));
         }
         PartialAddress parts = new PartialAddress(

@@ -113,15 +113,21 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
                 .orElseGet(() -> reportByWords(words));
     }
 
+    /** In English, "I want to report a problem" would outweigh the problem that follows. */
+    private String telling(Input.Words words, Input.Words all) {
+        return message.isEnglish() && specific(words.text()).isPresent() ? words.text() : all.text();
+    }
+
     private Command reportByWords(Input.Words words) {
         Input.Words all = joined(words);
+        String telling = telling(words, all);
         Optional<Script> own = choice().taught(all.text()).or(() -> choice().written(all.text()));
         Optional<Script> script =
-                own.or(() -> Optional.ofNullable(chosen.get(words.text()))).or(() -> specific(all.text()));
+                own.or(() -> Optional.ofNullable(chosen.get(words.text()))).or(() -> specific(telling));
         if (!situation.vagueOpening().isEmpty()
                 && (script.isEmpty()
                         || script.equals(situation.askingScript())
-                        || (own.isEmpty() && !choice().isLikely(script.get(), all.text())))) {
+                        || (own.isEmpty() && !choice().isLikely(script.get(), telling)))) {
             return new DialogCommand.Answer(words);
         }
         if (asksForWords()

@@ -46,6 +46,7 @@
     <xz.version>1.12</xz.version>
     <embedded-postgres-binaries.version>18.6.0</embedded-postgres-binaries.version>
     <commons-csv.version>1.14.1</commons-csv.version>
+    <commons-text.version>1.15.0</commons-text.version>
     <java-otp.version>0.4.0</java-otp.version>
     <jgit.version>7.8.0.202609011348-r</jgit.version>
     <jsoup.version>1.24.1</jsoup.version>
@@ -210,6 +211,11 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-csv</artifactId>
       <version>${commons-csv.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-text</artifactId>
+      <version>${commons-text.version}</version>
     </dependency>
     <dependency>
       <groupId>org.dhatim</groupId>

@@ -1,8 +1,7 @@
 package org.bandeng.interpreter.reading;
 
-import java.util.Arrays;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.bandeng.nlu.privacy.PersonalData;
 
 /**
@@ -36,26 +35,6 @@ record Wording(String letters, String decisive) {
     /** Returns the edit distance to nearly the same words; -1 for any others. */
     int distanceTo(Wording other) {
         int limit = Math.min(MAX_EDITS, Math.min(letters.length(), other.letters.length()) / LETTERS_PER_EDIT);
-        if (Math.abs(letters.length() - other.letters.length()) > limit || !decisive.equals(other.decisive)) {
-            return -1;
-        }
-        int[] row = IntStream.rangeClosed(0, other.letters.length()).toArray();
-        for (int i = 0; i < letters.length(); i++) {
-            row = nextRow(row, letters.charAt(i), other.letters);
-            if (Arrays.stream(row).allMatch(edits -> edits > limit)) {
-                return -1;
-            }
-        }
-        return row[row.length - 1] <= limit ? row[row.length - 1] : -1;
-    }
-
-    private static int[] nextRow(int[] above, char letter, String other) {
-        int[] row = new int[above.length];
-        row[0] = above[0] + 1;
-        for (int j = 1; j < row.length; j++) {
-            int replaced = above[j - 1] + (other.charAt(j - 1) == letter ? 0 : 1);
-            row[j] = Math.min(replaced, Math.min(above[j], row[j - 1]) + 1);
-        }
-        return row;
+        return decisive.equals(other.decisive) ? new LevenshteinDistance(limit).apply(letters, other.letters) : -1;
     }
 }

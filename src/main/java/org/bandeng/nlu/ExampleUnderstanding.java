@@ -92,13 +92,9 @@ public final class ExampleUnderstanding implements Understanding {
      * @param examples example sentences by category
      * @param questions the category of questions; its examples include the FAQ's questions
      * @param faq the FAQ
+     * @param todayList the problems that cannot wait
      * @param taught the examples and aliases that staff added
      */
-    public ExampleUnderstanding(Map<String, List<String>> examples, String questions, Faq faq, LearnedExamples taught) {
-        this(examples, questions, faq, TodayList.NONE, taught);
-    }
-
-    /** Creates one that also knows which problems cannot wait. */
     public ExampleUnderstanding(
             Map<String, List<String>> examples,
             String questions,

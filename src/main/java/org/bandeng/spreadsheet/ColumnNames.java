@@ -34,10 +34,6 @@ public final class ColumnNames<C> {
                 .or(() -> Optional.ofNullable(meanings.get(FILLER.matcher(plain).replaceAll(""))));
     }
 
-    public boolean knows(String header) {
-        return meaningOf(header).isPresent();
-    }
-
     /** Returns a header without what does not matter; empty for a text that is too long to be one. */
     public static String plain(String header) {
         return header.length() > MAX_LENGTH

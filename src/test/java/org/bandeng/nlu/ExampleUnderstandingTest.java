@@ -34,7 +34,7 @@ class ExampleUnderstandingTest {
 
     /** Shared, because its models would otherwise be collected and trained again. */
     private static final Understanding UNDERSTANDING =
-            new ExampleUnderstanding(examples(), "", Faq.NONE, LearnedExamples.NOTHING);
+            new ExampleUnderstanding(examples(), "", Faq.NONE, TodayList.NONE, LearnedExamples.NOTHING);
 
     @ParameterizedTest
     @CsvSource({
@@ -104,7 +104,8 @@ class ExampleUnderstandingTest {
     @Test
     void heldOutExamplesAreRarelyMisclassified() {
         Map<String, List<String>> forgotten = everyTenth(true);
-        Understanding others = new ExampleUnderstanding(everyTenth(false), "", Faq.NONE, LearnedExamples.NOTHING);
+        Understanding others =
+                new ExampleUnderstanding(everyTenth(false), "", Faq.NONE, TodayList.NONE, LearnedExamples.NOTHING);
         List<String> wrong = new ArrayList<>();
         List<String> notFound = new ArrayList<>();
         forgotten.forEach((category, sentences) -> sentences.forEach(sentence -> {

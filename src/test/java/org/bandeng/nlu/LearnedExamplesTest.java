@@ -57,7 +57,7 @@ class LearnedExamplesTest {
                 .findFirst()
                 .orElseThrow();
         LearnedExamples taught = new LearnedExamples(List.of(), List.of(new LearnedExamples.Alias("老锅炉房", place.id())));
-        Understanding understanding = new ExampleUnderstanding(SCRIPTS, "", Faq.NONE, taught);
+        Understanding understanding = new ExampleUnderstanding(SCRIPTS, "", Faq.NONE, TodayList.NONE, taught);
 
         PlaceReading read = understanding
                 .understand("老锅炉房的灯坏了", directory, null, LocalDateTime.of(2026, 11, 25, 9, 0))

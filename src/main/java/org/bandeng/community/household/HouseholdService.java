@@ -56,11 +56,6 @@ public class HouseholdService {
         return namesOf(flats.verifiableClaims(residents, scope));
     }
 
-    /** Returns the registered names of all verified residents in a scope. It decrypts only their own flats. */
-    public Mono<Map<ResidentId, String>> registeredNames(Scope scope) {
-        return namesOf(flats.verifiableClaims(null, scope));
-    }
-
     private Mono<Map<ResidentId, String>> namesOf(Flux<HomeClaim> found) {
         return found.collectList()
                 .filter(claims -> !claims.isEmpty())

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The probabilities of all readings in a lattice. A reading's score is the sum of the scores of its parts. */
@@ -13,9 +12,9 @@ final class Distribution {
     private final Lattice lattice;
 
     /** For each span, the probability of each option if the span is a part of the reading. */
-    private final double[][] options;
+    final double[][] options;
 
-    private final double[] splits;
+    final double[] splits;
 
     /** @param temperature above 1, it makes the model less sure */
     Distribution(Lattice lattice, CommandModel model, double temperature) {
@@ -56,29 +55,6 @@ final class Distribution {
      * @param options the chosen option for each span of the split
      */
     record Path(int split, List<Integer> options, double probability) {}
-
-    double probabilityOf(int split, List<Integer> chosen) {
-        double probability = splits[split];
-        for (int i = 0; i < chosen.size(); i++) {
-            probability *= options[lattice.splits().get(split)[i]][chosen.get(i)];
-        }
-        return probability;
-    }
-
-    /** Returns for each span and option the probability that the reading contains it. */
-    double[][] marginals() {
-        double[] ofSpan = new double[options.length];
-        for (int split = 0; split < splits.length; split++) {
-            for (int span : lattice.splits().get(split)) {
-                ofSpan[span] += splits[split];
-            }
-        }
-        return IntStream.range(0, options.length)
-                .mapToObj(span -> Arrays.stream(options[span])
-                        .map(each -> each * ofSpan[span])
-                        .toArray())
-                .toArray(double[][]::new);
-    }
 
     /** Returns the readings that reach a probability, the best first. */
     List<Path> best(double least) {

@@ -271,13 +271,9 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
      * Clears the resident's latest rating, so that {@link #rate} accepts another in the same transaction. The handover that a low
      * rating caused ends. A ticket that it has reopened stays open until the next rating, and its assignee reads the words.
      *
+     * @param rated the ticket whose rating is meant; null for any
      * @return the rated ticket; empty if the rating is older than an hour or a later resolution has replaced it
      */
-    public Mono<TicketNumber> retractLatest(ResidentId resident, String words) {
-        return retract(resident, null, words).map(Ticket::number);
-    }
-
-    /** Like {@link #retractLatest}, for the latest rating of one ticket or, if that is null, of any. */
     public Mono<Ticket> retract(ResidentId resident, @Nullable TicketId rated, String words) {
         return sql.queryFirst(Retracted.class, """
                         update survey s set score = null, answered_at = null

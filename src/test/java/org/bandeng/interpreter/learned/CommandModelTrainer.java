@@ -166,13 +166,36 @@ public record CommandModelTrainer(
         return new Example(new Lattice(spans, example.lattice().splits()), example.right(), example.weight());
     }
 
+    private static double probabilityOf(Lattice lattice, Distribution of, int split, List<Integer> chosen) {
+        double probability = of.splits[split];
+        for (int i = 0; i < chosen.size(); i++) {
+            probability *= of.options[lattice.splits().get(split)[i]][chosen.get(i)];
+        }
+        return probability;
+    }
+
+    /** Returns for each span and option the probability that the reading contains it. */
+    private static double[][] marginals(Lattice lattice, Distribution of) {
+        double[] ofSpan = new double[of.options.length];
+        for (int split = 0; split < of.splits.length; split++) {
+            for (int span : lattice.splits().get(split)) {
+                ofSpan[span] += of.splits[split];
+            }
+        }
+        return IntStream.range(0, of.options.length)
+                .mapToObj(span -> Arrays.stream(of.options[span])
+                        .map(each -> each * ofSpan[span])
+                        .toArray())
+                .toArray(double[][]::new);
+    }
+
     /** The error of an option is its probability among all readings, less that among the acceptable ones. */
     private static void learn(CommandModel model, Example example, Step step) {
         Lattice lattice = example.lattice();
         Distribution distribution = new Distribution(lattice, model, 1);
-        double[][] errors = distribution.marginals();
+        double[][] errors = marginals(lattice, distribution);
         ToDoubleFunction<Distribution.Path> probability =
-                path -> distribution.probabilityOf(path.split(), path.options()) + Double.MIN_NORMAL;
+                path -> probabilityOf(lattice, distribution, path.split(), path.options()) + Double.MIN_NORMAL;
         double right = example.right().stream().mapToDouble(probability).sum();
         for (Distribution.Path path : example.right()) {
             for (int i = 0; i < path.options().size(); i++) {

@@ -55,7 +55,7 @@ class ReadmeTourIT {
         tap("Resident", "How did we do?");
         tap("Any news?", "Any news?");
         phone.awaitWords("#chat > :last-child", "is resolved");
-        tap("Very satisfied", "Thank you for rating");
+        tap("Very satisfied", "a score of 5");
         phone.photograph("readme-phone-en");
 
         loadTheSample("Log in", "Load a sample month");

@@ -76,12 +76,10 @@ public class DialogRunner {
         GivenAnswers given = context.before().answersGiven(now).with(question, answer, now);
         return say(
                 context.with(context.before().withAnswers(given)),
-                context.release()
-                        .notices()
-                        .part(
-                                ReplyPart.Kind.ANSWER,
-                                "document-answer",
-                                Map.of("text", answer.text(), "note", answer.source())));
+                context.part(
+                        ReplyPart.Kind.ANSWER,
+                        "document-answer",
+                        Map.of("text", answer.text(), "note", answer.source())));
     }
 
     /** Replies with a receipt from outside the dialogs, then repeats the pending question. */
@@ -136,17 +134,14 @@ public class DialogRunner {
 
         EngineResult repeat(ReplyPart part) {
             replies.add(part);
-            return collect(DialogEngine.repeat(context.release().scripts(), context.dialogState(), variables));
+            return collect(DialogEngine.repeat(context.scripts(), context.dialogState(), variables));
         }
 
         EngineResult turn(Input input) {
             inputs.add(input);
             EngineResult before = latest;
             return collect(DialogEngine.turn(
-                    context.release().scripts(),
-                    before == null ? context.dialogState() : before.state(),
-                    input,
-                    variables));
+                    context.scripts(), before == null ? context.dialogState() : before.state(), input, variables));
         }
 
         private EngineResult collect(EngineResult result) {
@@ -170,7 +165,7 @@ public class DialogRunner {
             Map<String, String> values = new HashMap<>(outcome.values());
             String notice = values.remove(DialogActionExecutor.NOTICE);
             if (notice != null) {
-                replies.add(context.release().notices().part(ReplyPart.Kind.RECEIPT, notice, Map.of()));
+                replies.add(context.part(ReplyPart.Kind.RECEIPT, notice, Map.of()));
             }
             String unchanged = values.remove(DialogActionExecutor.UNCHANGED);
             boolean hasPicture = values.remove(DialogActionExecutor.HAS_PICTURE) != null;
@@ -179,7 +174,7 @@ public class DialogRunner {
             List<ReplyPart> since = replies.subList(said, replies.size());
             since.removeIf(part -> hasPicture && part.is(ReplyPart.Kind.HINT));
             if (unchanged != null && since.removeIf(part -> part.is(ReplyPart.Kind.RECEIPT))) {
-                since.add(0, context.release().notices().part(ReplyPart.Kind.RECEIPT, unchanged, values));
+                since.add(0, context.part(ReplyPart.Kind.RECEIPT, unchanged, values));
             }
             NewReport.of(action, context)
                     .ifPresent(report -> replies.addAll(report.closingParts(
@@ -195,7 +190,7 @@ public class DialogRunner {
                 question = enquiry.subject();
                 given = context.before().answersGiven(now).with(find.question(), answer, now);
             } else if (enquiry.isFollowUp()) {
-                replies.add(context.release().notices().part(ReplyPart.Kind.ANSWER, "follow-up-unknown", Map.of()));
+                replies.add(context.part(ReplyPart.Kind.ANSWER, "follow-up-unknown", Map.of()));
             }
             return next(find, Input.Outcome.of(answer.variables()));
         }
@@ -237,8 +232,7 @@ public class DialogRunner {
                             .announcements()
                             .activeFor(
                                     dialog,
-                                    context.release()
-                                            .scripts()
+                                    context.scripts()
                                             .named(dialog)
                                             .filter(Script::opensTicket)
                                             .isPresent(),
@@ -249,7 +243,7 @@ public class DialogRunner {
         }
 
         private @Nullable DialogTurn record(EngineResult last) {
-            Scripts scripts = context.release().scripts();
+            Scripts scripts = context.scripts();
             if (SecretTurns.includeSecret(done)
                     || SecretTurns.holdsVote(context.dialogState(), scripts)
                     || SecretTurns.holdsVote(last.state(), scripts)) {

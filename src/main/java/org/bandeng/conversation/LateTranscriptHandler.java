@@ -112,7 +112,7 @@ class LateTranscriptHandler {
 
     /** A yes to an open question about danger must still raise the alarm after a report. */
     private Mono<TurnResult> answerApart(MessageContext context, LateWords words) {
-        return planner.planApart(context, words).flatMap(plan -> {
+        return planner.getTexts().planApart(context, words).flatMap(plan -> {
             if (words.alarming() || LateWords.isDanger(plan)) {
                 return carryOut(plan, context);
             }
@@ -138,9 +138,7 @@ class LateTranscriptHandler {
         boolean urgent =
                 LateWords.isDanger(plan) || result.parts().stream().anyMatch(part -> part.is(ReplyPart.Kind.DANGER));
         Map<String, String> facts = Map.of("text", Excerpt.of(plan.text(), QUOTED_LENGTH));
-        TurnResult told = urgent || plan.english()
-                ? result
-                : result.precededBy(context.release().notices().render("voice-heard", facts));
+        TurnResult told = urgent || plan.english() ? result : result.precededBy(context.render("voice-heard", facts));
         OutgoingMessage reply = OutgoingMessage.reply(
                 context.sender(),
                 told.composedBy(heldUpdates.composer()).reply(),

@@ -19,7 +19,9 @@ import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.EngineResult;
+import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Variables;
 import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.Message;
@@ -109,9 +111,23 @@ public record MessageContext(
         return isAskedBy("survey") || isAskedBy("follow-up") ? with(before.withoutTop()) : this;
     }
 
+    /** Returns one of the office's notices as a part of a reply. */
+    public ReplyPart part(ReplyPart.Kind kind, String notice, Map<String, String> values) {
+        return release.notices().part(kind, notice, values);
+    }
+
+    /** Returns the text of one of the office's notices. */
+    public String render(String notice, Map<String, String> values) {
+        return release.notices().render(notice, values);
+    }
+
     /** Reads a text of this resident. */
     public Message read(String text, String tap) {
         return Message.read(reader, text, tap, release.scripts(), dialogState());
+    }
+
+    public Scripts scripts() {
+        return release.scripts();
     }
 
     public ConversationState dialogState() {
@@ -162,7 +178,7 @@ public record MessageContext(
     public boolean isReport(String words) {
         String masked = reader.mask(words);
         return AnswerPatterns.describesProblem(masked)
-                && release().soundsLikeReport(reader.understanding().categories(masked))
+                && soundsLikeReport(masked)
                 && (masked.contains("我家")
                         || masked.contains("坏了")
                         || placeIn(words).isPresent());
@@ -171,8 +187,12 @@ public record MessageContext(
     /** Returns whether a text may report a problem, even without a place. */
     public boolean mayBeReport(String words) {
         String masked = reader.mask(words);
-        return AnswerPatterns.describesProblem(masked)
-                || release().soundsLikeReport(reader.understanding().categories(masked));
+        return AnswerPatterns.describesProblem(masked) || soundsLikeReport(masked);
+    }
+
+    /** Returns whether the category model of the turn's language takes a text for a report. */
+    public boolean soundsLikeReport(String words) {
+        return release.soundsLikeReport(reader.understanding().categories(words));
     }
 
     /** Returns the script of a text's category, if the model is at least so sure of it. */
@@ -228,11 +248,6 @@ public record MessageContext(
         return dialogState().top() != null;
     }
 
-    /** Returns whether the sender has reported or follows any ticket. */
-    public boolean hasTickets() {
-        return subjects.tickets();
-    }
-
     /** Returns whether an assignee is being asked about their work. Their text then counts as neither a report nor an emergency. */
     public boolean isInAssigneeDialog() {
         return isAskedBy("work");
@@ -242,10 +257,9 @@ public record MessageContext(
     public boolean isAskedBy(String event) {
         DialogFrame top = dialogState().top();
         return top != null
-                && release()
-                        .scripts()
+                && scripts()
                         .named(top.dialog())
-                        .filter(script -> script.head().events().contains(event))
+                        .filter(script -> script.isForEvent(event))
                         .isPresent();
     }
 

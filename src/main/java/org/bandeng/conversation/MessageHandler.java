@@ -15,7 +15,6 @@ import org.bandeng.conversation.handler.QuestionLimit;
 import org.bandeng.conversation.handler.SilenceHandler;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.conversation.inbound.InboundMessage;
-import org.bandeng.conversation.reply.EnglishReplies;
 import org.bandeng.conversation.reply.RepeatedQuestions;
 import org.bandeng.conversation.reply.VideoWording;
 import org.bandeng.dialog.DialogAction;
@@ -57,8 +56,7 @@ public class MessageHandler {
         if (context.content() instanceof InboundMessage.Content.Unreadable unreadable) {
             return transcript
                     .storeUnreadable(context.messageId(), unreadable.raw())
-                    .thenReturn(TurnResult.of(
-                            context.release().notices().render("unreadable", Map.of()), context.before()));
+                    .thenReturn(TurnResult.of(context.render("unreadable", Map.of()), context.before()));
         }
         return handleWithoutText(context)
                 // The executor has counted the question of a result with an interpretation.
@@ -75,7 +73,7 @@ public class MessageHandler {
     /** A picture or a silence shows no language. */
     private static MessageContext inLastLanguage(MessageContext context) {
         return context.resident().writesEnglish()
-                        && context.release().scripts().forEvent("english").isPresent()
+                        && context.scripts().forEvent("english").isPresent()
                 ? context.inEnglish()
                 : context;
     }
@@ -134,7 +132,8 @@ public class MessageHandler {
     private Mono<TurnResult> withForwarded(TurnResult result, MessageContext context) {
         return result.forwarded().isEmpty()
                 ? Mono.just(result)
-                : planner.planForwarded(context, result.forwarded())
+                : planner.getTexts()
+                        .planForwarded(context, result.forwarded())
                         .flatMap(plan -> executor.execute(plan, context))
                         .map(second -> second.withParts(
                                 Stream.concat(result.withoutOpenQuestion().parts().stream(), second.parts().stream())
@@ -146,7 +145,7 @@ public class MessageHandler {
         MessageContext context = inLastLanguage(given);
         Supplier<Mono<TurnResult>> bot = () -> new SilenceHandler(dialogs, clock).handle(context, last);
         // A report is registered even while its writer waits for a person.
-        boolean report = OpenReport.unregistered(context.release().scripts(), context.dialogState())
+        boolean report = OpenReport.unregistered(context.scripts(), context.dialogState())
                 .isPresent();
         return (report ? handover.unlessTakenOver(context, bot) : handover.unlessStaff(context, bot))
                 .flatMap(result -> waiting.afterTurn(result, context))

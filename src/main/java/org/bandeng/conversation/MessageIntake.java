@@ -49,7 +49,7 @@ class MessageIntake {
         /** Warns about the rate limit once. Further messages are only stored for staff to read. */
         TurnResult slowDown(MessageContext context) {
             return tooMany == 1
-                    ? TurnResult.of(context.release().notices().render("too-fast", Map.of()), context.before())
+                    ? TurnResult.of(context.render("too-fast", Map.of()), context.before())
                     : TurnResult.silent(context.before());
         }
     }

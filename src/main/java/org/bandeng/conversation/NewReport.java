@@ -30,8 +30,7 @@ public record NewReport(DialogAction.OpenTicket open, Script script, MessageCont
         boolean lacksBuilding = open.place().isEmpty()
                 && PlaceWords.fitAnyBuilding(open.placeText())
                 && !context.directory().places().isEmpty();
-        return context.release()
-                .scripts()
+        return context.scripts()
                 .named(open.category())
                 .filter(script -> script.asksForPlace() && !script.answersQuestions())
                 .map(script -> new NewReport(
@@ -90,7 +89,7 @@ public record NewReport(DialogAction.OpenTicket open, Script script, MessageCont
     }
 
     private boolean wasAsked() {
-        return DialogEngine.pendingQuestion(context.release().scripts(), context.dialogState())
+        return DialogEngine.pendingQuestion(context.scripts(), context.dialogState())
                 .filter(asked -> asked.kind() instanceof PlaceSlot)
                 .isPresent();
     }

@@ -48,8 +48,7 @@ class PendingQuestions implements BusyResidents {
         boolean reminded = context.messageId() == 0;
         Instant now = Instant.now(clock);
         Instant due = now.plus(reminded ? properties.pauseAfter() : properties.remindAfter());
-        boolean reminds =
-                !reminded && !OpenReport.needsNoAnswer(context.release().scripts(), after.dialogState());
+        boolean reminds = !reminded && !OpenReport.needsNoAnswer(context.scripts(), after.dialogState());
         return new Change(after.pendingMessageId(), reminds ? postponeToDaytime(due) : due, reminded, false);
     }
 

@@ -57,7 +57,7 @@ public record Situations(MessageContext context, Instant now) {
                 .filter(asked -> asked.recency() == OpenQuestion.Recency.EARLIER)
                 .forEach(questions::add);
         return new Situation(
-                context.release().scripts(),
+                context.scripts(),
                 context.release().notices(),
                 new Situation.Sender(context.subjects().staff(), withStaff),
                 before.dialogState(),
@@ -90,7 +90,7 @@ public record Situations(MessageContext context, Instant now) {
     }
 
     private Optional<OpenQuestion> dialogQuestion() {
-        Scripts scripts = context.release().scripts();
+        Scripts scripts = context.scripts();
         DialogFrame top = context.dialogState().top();
         Script script = top == null ? null : scripts.of(top).orElse(null);
         if (top == null || script == null) {

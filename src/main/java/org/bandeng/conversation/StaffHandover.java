@@ -173,6 +173,6 @@ public class StaffHandover implements CommandHandlers {
     }
 
     private static ReplyPart notice(String name, MessageContext context) {
-        return context.release().notices().part(ReplyPart.Kind.RECEIPT, name, Map.of());
+        return context.part(ReplyPart.Kind.RECEIPT, name, Map.of());
     }
 }

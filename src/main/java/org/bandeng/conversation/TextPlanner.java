@@ -45,7 +45,7 @@ public record TextPlanner(
         return situations.apply(context).flatMap(loaded -> {
             Situation masked = context.reader().mask(loaded.answering(text));
             // A tap never answers a confirmation.
-            Situation situation = tap.isEmpty() ? masked : without(OpenQuestion.Source.CONFIRMATION, masked);
+            Situation situation = tap.isEmpty() ? masked : masked.without(OpenQuestion.OfConfirmation.class);
             boolean english = context.languageOf(text, tap, situation)
                     .isEnglish(context.resident().writesEnglish());
             return english
@@ -74,9 +74,9 @@ public record TextPlanner(
                 .map(TextPlanner::withoutTopic)
                 .flatMap(loaded -> decide(
                         context,
-                        without(
-                                OpenQuestion.Source.FEATURE,
-                                context.reader().mask(context.subjects().staff() ? loaded.withoutReports() : loaded)),
+                        context.reader()
+                                .mask(context.subjects().staff() ? loaded.withoutReports() : loaded)
+                                .without(OpenQuestion.OfFeature.class),
                         context.read(words, ""),
                         List.of(),
                         false));
@@ -118,11 +118,5 @@ public record TextPlanner(
         return latest != null && latest.question() != null && latest.question().isAboutTopic()
                 ? situation.withLatest(null)
                 : situation;
-    }
-
-    private static Situation without(OpenQuestion.Source source, Situation situation) {
-        return situation.withQuestions(situation.questions().stream()
-                .filter(question -> question.source() != source)
-                .toList());
     }
 }

@@ -2,6 +2,8 @@ package org.bandeng.conversation;
 
 import java.time.Duration;
 import java.util.List;
+import lombok.AccessLevel;
+import lombok.Getter;
 import org.bandeng.conversation.answer.AnswerLookup;
 import org.bandeng.conversation.answer.SenderClearance;
 import org.bandeng.conversation.command.FeatureCommands;
@@ -22,7 +24,9 @@ import reactor.core.publisher.Mono;
 @Component
 class TurnPlanner {
 
-    private final TextPlanner planner;
+    @Getter(AccessLevel.PACKAGE)
+    private final TextPlanner texts;
+
     private final NumberedMenus numberedMenus;
     private final SenderClearance clearance;
     private final LearnedCorrections corrections;
@@ -36,7 +40,7 @@ class TurnPlanner {
             LearnedCorrections corrections,
             AnswerLookup answers,
             ObjectProvider<ModelInterpreter> outside) {
-        this.planner = new TextPlanner(situations::load, features, this::review, answers);
+        this.texts = new TextPlanner(situations::load, features, this::review, answers);
         this.numberedMenus = numberedMenus;
         this.clearance = clearance;
         this.corrections = corrections;
@@ -49,15 +53,7 @@ class TurnPlanner {
      * @param mayAskOutside whether an outside interpreter may be asked; never inside a transaction
      */
     Mono<Plan> plan(MessageContext context, boolean mayAskOutside) {
-        return textOf(context).flatMap(text -> planner.plan(context, text.caption(), text.id(), mayAskOutside));
-    }
-
-    Mono<Plan> planForwarded(MessageContext context, String words) {
-        return planner.planForwarded(context, words);
-    }
-
-    Mono<Plan> planApart(MessageContext context, LateWords words) {
-        return planner.planApart(context, words);
+        return textOf(context).flatMap(text -> texts.plan(context, text.caption(), text.id(), mayAskOutside));
     }
 
     /** Returns how long planning may wait for an outside interpreter. */

@@ -67,7 +67,7 @@ class WaitingResidents implements JobHandler {
     }
 
     private static String stillWaiting(MessageContext context) {
-        return context.release().notices().render("still-waiting", Map.of());
+        return context.render("still-waiting", Map.of());
     }
 
     private Mono<Void> schedulePush(MessageContext context) {

@@ -137,6 +137,10 @@ public sealed interface Input {
         public static Outcome of(Map<String, String> values) {
             return new Outcome(values, List.of());
         }
+
+        public boolean isTrue(String name) {
+            return Boolean.parseBoolean(values.get(name));
+        }
     }
 
     /**

@@ -40,6 +40,9 @@ public final class NotificationTexts {
             "count",
             "list");
 
+    /** The notice with the scripts' lines, each as CHINESE => ENGLISH. Any other notice has its translation in its twin. */
+    public static final String ENGLISH_LINES = "english-lines";
+
     /** The value that chooses among the wordings {@code NAME:KIND}. */
     public static final String KIND = "kind";
 

@@ -107,6 +107,11 @@ public final class Scripts {
         return starts.find(words);
     }
 
+    /** Returns the script that answers questions. */
+    public Optional<Script> faq() {
+        return all().stream().filter(Script::answersQuestions).findFirst();
+    }
+
     /** The script for an event such as {@code subscribe}. */
     public Optional<Script> forEvent(String event) {
         return Optional.ofNullable(byEvent.get(event));

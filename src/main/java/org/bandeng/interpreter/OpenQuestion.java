@@ -12,15 +12,6 @@ import org.bandeng.notification.ChatQuestion;
 /** A question that waits for the sender's answer. */
 public sealed interface OpenQuestion {
 
-    /** Who has asked. */
-    enum Source {
-        CONFIRMATION,
-        DIALOG,
-        FEATURE
-    }
-
-    Source source();
-
     /** Returns the kind of answer that is awaited, such as {@code place}. */
     String type();
 
@@ -47,11 +38,6 @@ public sealed interface OpenQuestion {
             implements OpenQuestion {
 
         @Override
-        public Source source() {
-            return Source.DIALOG;
-        }
-
-        @Override
         public String type() {
             return slot.equals(SlotType.joins()) ? "join" : slot.name();
         }
@@ -74,11 +60,6 @@ public sealed interface OpenQuestion {
     record OfConfirmation(Confirmation waiting) implements OpenQuestion {
 
         @Override
-        public Source source() {
-            return Source.CONFIRMATION;
-        }
-
-        @Override
         public String type() {
             return waiting.kind().code();
         }
@@ -90,11 +71,6 @@ public sealed interface OpenQuestion {
      * @param age how long ago it reached the sender
      */
     record OfFeature(ChatQuestion question, Recency recency, Duration age) implements OpenQuestion {
-
-        @Override
-        public Source source() {
-            return Source.FEATURE;
-        }
 
         @Override
         public String type() {

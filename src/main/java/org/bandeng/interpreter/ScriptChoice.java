@@ -70,10 +70,6 @@ public record ScriptChoice(Scripts scripts, Understanding understanding) {
                 .or(() -> words.length() > SHORTEST_CHAT ? scripts.named("chatter") : Optional.empty());
     }
 
-    public Optional<Script> faq() {
-        return scripts.all().stream().filter(Script::answersQuestions).findFirst();
-    }
-
     /**
      * Finds an office's own script by its keyword or its examples. It has too few examples to win against the shipped ones, and
      * no labelled turn knows it. A report of something broken goes only to a script that asks for a place.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import lombok.With;
 import org.bandeng.chinese.MessageText;
 import org.bandeng.dialog.ConversationState;
@@ -29,16 +30,17 @@ import org.jspecify.annotations.Nullable;
  * @param asked the question that the bot has just answered; empty after any other message
  * @param latest with the tickets, it gives the subject
  */
+@With
 public record Situation(
         Scripts scripts,
         NotificationTexts texts,
-        @With Sender sender,
+        Sender sender,
         ConversationState dialog,
-        @With List<OpenQuestion> questions,
+        List<OpenQuestion> questions,
         List<KnownTicket> tickets,
         @Nullable Emergency emergency,
         String asked,
-        @With @Nullable Latest latest) {
+        @Nullable Latest latest) {
 
     public Situation {
         questions = List.copyOf(questions);
@@ -138,16 +140,8 @@ public record Situation(
     public Situation withoutReports() {
         return emergency != null
                 ? this
-                : new Situation(
-                        scripts,
-                        texts,
-                        sender,
-                        dialog,
-                        questions,
-                        tickets.stream().filter(KnownTicket::isAssigned).toList(),
-                        null,
-                        asked,
-                        null);
+                : withTickets(tickets.stream().filter(KnownTicket::isAssigned).toList())
+                        .withLatest(null);
     }
 
     private static OpenQuestion changed(OpenQuestion question, UnaryOperator<String> change) {
@@ -160,31 +154,40 @@ public record Situation(
                 : RecordTexts.change(question, change);
     }
 
-    /** Returns the newest open question of a source. */
-    public Optional<OpenQuestion> question(OpenQuestion.Source source) {
-        for (OpenQuestion question : questions) {
-            if (question.source() == source) {
-                return Optional.of(question);
-            }
-        }
-        return Optional.empty();
+    private <Q extends OpenQuestion> Stream<Q> questions(Class<Q> type) {
+        return questions.stream().filter(type::isInstance).map(type::cast);
+    }
+
+    /** Returns it as if no question of this type were open. */
+    public Situation without(Class<? extends OpenQuestion> type) {
+        return withQuestions(questions.stream()
+                .filter(question -> !type.isInstance(question))
+                .toList());
+    }
+
+    /** Returns the open questions of features, newest first. */
+    public Stream<OpenQuestion.OfFeature> featureQuestions() {
+        return questions(OpenQuestion.OfFeature.class);
+    }
+
+    /** Returns the confirmation that waits for an answer. */
+    public Optional<Confirmation> confirmation() {
+        return questions(OpenQuestion.OfConfirmation.class).findFirst().map(OpenQuestion.OfConfirmation::waiting);
     }
 
     /** Returns the open confirmation, if it is of this kind. */
     public Optional<Confirmation> confirmation(Confirmation.Kind kind) {
-        return question(OpenQuestion.Source.CONFIRMATION)
-                .map(question -> ((OpenQuestion.OfConfirmation) question).waiting())
-                .filter(waiting -> waiting.kind() == kind);
+        return confirmation().filter(waiting -> waiting.kind() == kind);
     }
 
     /** Returns the open question of a script. */
     public Optional<OpenQuestion.OfDialog> dialogQuestion() {
-        return question(OpenQuestion.Source.DIALOG).map(OpenQuestion.OfDialog.class::cast);
+        return questions(OpenQuestion.OfDialog.class).findFirst();
     }
 
     /** Returns the script whose question is open. */
     public Optional<Script> askingScript() {
-        return question(OpenQuestion.Source.DIALOG).flatMap(question -> scripts.named(question.script()));
+        return dialogQuestion().flatMap(question -> scripts.named(question.script()));
     }
 
     /** Returns whether a script's question is open and of this sort. */
@@ -246,6 +249,11 @@ public record Situation(
         return tickets.isEmpty()
                 ? tickets
                 : tickets.stream().filter(ticket -> !ticket.isAssigned()).toList();
+    }
+
+    /** Returns the tickets that wait for the sender's rating. */
+    public List<KnownTicket> surveyed() {
+        return reported().stream().filter(ticket -> ticket.surveyed() != null).toList();
     }
 
     /** Returns the open ticket that the sender has heard of last, if that was within the given time. */

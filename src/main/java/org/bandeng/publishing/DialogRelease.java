@@ -180,7 +180,7 @@ public record DialogRelease(
                 .filter(script -> !script.head().examples().isEmpty())
                 .collect(Collectors.toMap(Script::name, script -> examples(script, faq)));
         return new ExampleUnderstanding(
-                examples, faqScript(scripts).map(Script::name).orElse(""), faq, today, taught);
+                examples, scripts.faq().map(Script::name).orElse(""), faq, today, taught);
     }
 
     /** Returns a script's examples. They include the FAQ questions if the script answers questions. */
@@ -233,15 +233,6 @@ public record DialogRelease(
                 .todayList()
                 .find(understanding.mask(words, directory), day)
                 .isPresent();
-    }
-
-    /** The script that answers questions. */
-    public Optional<Script> faqScript() {
-        return faqScript(scripts);
-    }
-
-    private static Optional<Script> faqScript(Scripts scripts) {
-        return scripts.all().stream().filter(Script::answersQuestions).findFirst();
     }
 
     /** Returns a copy that also uses the staff's corrections. */

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.dialog.DialogAction;
-import org.bandeng.dialog.Translation;
+import org.bandeng.interpreter.english.Translation;
 import org.bandeng.publishing.DialogRelease;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

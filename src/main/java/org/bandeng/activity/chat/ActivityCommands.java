@@ -212,7 +212,7 @@ class ActivityCommands implements ChatFeature {
 
     /** 一共两位 is about the latest sign-up for an event. Whoever has a ticket may mean that, unless the receipt came just before. */
     private Mono<Notice> correctPeople(Arguments count, MessageContext context) {
-        Mono<Boolean> meant = context.hasTickets()
+        Mono<Boolean> meant = context.subjects().tickets()
                 ? questions
                         .findOpen(context)
                         .any(asked ->

@@ -138,7 +138,7 @@ public class AnswerLookup {
                         && side.questions().contains(new AskedQuestion(enquiry.words(), AskedQuestion.Topic.COST)));
         String opening = plan.situation()
                 .dialogQuestion()
-                .filter(open -> plan.likely().commands().stream().noneMatch(DialogCommand.Start.class::isInstance))
+                .filter(open -> !plan.likely().has(DialogCommand.Start.class))
                 .map(OpenQuestion.OfDialog::opening)
                 .orElse(plan.text());
         Enquiry.AboutTicket report = new Enquiry.AboutTicket("cost", opening, Map.of());
@@ -164,8 +164,7 @@ public class AnswerLookup {
     /** WeChat's own mark for generated text exists only for pushed messages, so the label is a part of the text. */
     private static FoundAnswer labelled(FoundAnswer answer, MessageContext context) {
         return answer.generated() && !answer.isRejected()
-                ? answer.withSource(
-                        context.release().notices().render("generated-from", Map.of("note", answer.source())))
+                ? answer.withSource(context.render("generated-from", Map.of("note", answer.source())))
                 : answer;
     }
 

@@ -49,14 +49,13 @@ public class FeatureCommands {
                         .filter(words -> command.hasFlag(ChatCommand.Flag.URGENT)
                                 || message.alarm().isEmpty())
                         .map(words -> new GeneralCommand.Feature(
-                                command.name(), GeneralCommand.Feature.Trigger.EXACT, 0, words, "", ""))));
+                                command.name(), GeneralCommand.Feature.Trigger.EXACT, words))));
         List<String> lists = context.release().notices().listsOf(message.text());
         Flux<Command> byPhrase = Flux.fromIterable(commands)
                 .map(ChatCommand::name)
                 .distinct()
                 .filter(lists::contains)
-                .map(name -> new GeneralCommand.Feature(
-                        name, GeneralCommand.Feature.Trigger.PHRASE, 0, message.text(), "", ""));
+                .map(name -> new GeneralCommand.Feature(name, GeneralCommand.Feature.Trigger.PHRASE, message.text()));
         return exact.concatWith(byPhrase)
                 .concatWith(byAlias(alias -> alias.ofText(message.written(), context))
                         .filter(command -> message.alarm().isEmpty() || onlyNamesItsSubject(command, message)))

@@ -67,8 +67,7 @@ public class FeatureHandlers implements CommandHandlers {
 
     /** Gives a picture to the first open question that takes one. */
     public Mono<TurnResult> handlePicture(Situation situation, MessageContext context) {
-        return Flux.fromIterable(situation.questions())
-                .ofType(OpenQuestion.OfFeature.class)
+        return Flux.fromStream(situation::featureQuestions)
                 .filter(asked -> asked.question().type() == ChatQuestion.Type.DICTATION
                         || (asked.question().type() == ChatQuestion.Type.STATEMENTS
                                 ? !context.isInDialog() || isRecent(asked)

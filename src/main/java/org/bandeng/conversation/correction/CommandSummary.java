@@ -16,7 +16,6 @@ import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
-import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
@@ -39,55 +38,22 @@ public record CommandSummary(
         String subject,
         @With boolean asked) {
 
+    /** The commands that are not named after their verb. */
     private static final Map<Class<?>, Verb> VERBS = Map.ofEntries(
-            entry(DialogCommand.Answer.class, Verb.ANSWER),
-            entry(DialogCommand.Correct.class, Verb.CORRECT),
-            entry(DialogCommand.AddDetail.class, Verb.ADD_DETAIL),
-            entry(DialogCommand.Skip.class, Verb.SKIP),
-            entry(DialogCommand.RepeatQuestion.class, Verb.REPEAT_QUESTION),
             entry(DialogCommand.Back.class, Verb.CORRECT),
             entry(DialogCommand.Restart.class, Verb.CORRECT),
             entry(DialogCommand.Resume.class, Verb.RESTORE),
-            entry(DialogCommand.Cancel.class, Verb.CANCEL),
-            entry(FollowUpCommand.Comment.class, Verb.COMMENT),
-            entry(FollowUpCommand.AskAbout.class, Verb.ASK_ABOUT),
-            entry(FollowUpCommand.ShowStatus.class, Verb.SHOW_STATUS),
-            entry(FollowUpCommand.Urge.class, Verb.URGE),
-            entry(FollowUpCommand.Complain.class, Verb.COMPLAIN),
-            entry(FollowUpCommand.RaisePriority.class, Verb.RAISE_PRIORITY),
-            entry(FollowUpCommand.Relocate.class, Verb.RELOCATE),
-            entry(FollowUpCommand.Recategorize.class, Verb.RECATEGORIZE),
-            entry(FollowUpCommand.Fixed.class, Verb.FIXED),
-            entry(FollowUpCommand.NotFixed.class, Verb.NOT_FIXED),
-            entry(FollowUpCommand.Withdraw.class, Verb.WITHDRAW),
-            entry(FollowUpCommand.Restore.class, Verb.RESTORE),
-            entry(FollowUpCommand.Rate.class, Verb.RATE),
-            entry(FollowUpCommand.SameProblem.class, Verb.SAME_PROBLEM),
-            entry(FollowUpCommand.OtherProblem.class, Verb.OTHER_PROBLEM),
             entry(CorrectionCommand.NoteParking.class, Verb.COMMENT),
             entry(CorrectionCommand.AskRepair.class, Verb.CORRECT),
             entry(CorrectionCommand.UnknownPlace.class, Verb.COMMENT),
-            entry(EmergencyCommand.RaiseAlarm.class, Verb.RAISE_ALARM),
-            entry(EmergencyCommand.UpdateEmergency.class, Verb.UPDATE_EMERGENCY),
-            entry(EmergencyCommand.NoDanger.class, Verb.NO_DANGER),
-            entry(EmergencyCommand.AllClear.class, Verb.ALL_CLEAR),
-            entry(GeneralCommand.Ask.class, Verb.ASK),
             entry(GeneralCommand.AnswerQuestions.class, Verb.ASK),
             entry(GeneralCommand.AnswerIfKnown.class, Verb.ASK),
-            entry(GeneralCommand.SetHome.class, Verb.SET_HOME),
             entry(GeneralCommand.MoveAway.class, Verb.SET_HOME),
-            entry(GeneralCommand.SetContact.class, Verb.SET_CONTACT),
-            entry(GeneralCommand.RequestPerson.class, Verb.REQUEST_PERSON),
-            entry(GeneralCommand.ReturnToBot.class, Verb.RETURN_TO_BOT),
-            entry(GeneralCommand.MessageToStaff.class, Verb.MESSAGE_TO_STAFF),
             entry(GeneralCommand.ListTickets.class, Verb.SHOW_STATUS),
             entry(GeneralCommand.LookUpTicket.class, Verb.SHOW_STATUS),
             entry(GeneralCommand.TapRating.class, Verb.RATE),
-            entry(GeneralCommand.Complain.class, Verb.COMPLAIN),
             entry(GeneralCommand.Deny.class, Verb.ANSWER),
-            entry(GeneralCommand.Work.class, Verb.WORK),
             entry(GeneralCommand.LinkAccount.class, Verb.WORK),
-            entry(GeneralCommand.Feature.class, Verb.FEATURE),
             entry(GeneralCommand.Outage.class, Verb.FEATURE),
             entry(GeneralCommand.AnswerFeature.class, Verb.ANSWER));
 
@@ -152,7 +118,8 @@ public record CommandSummary(
             return of(Verb.NO_DANGER, "", "");
         }
 
-        Verb verb = VERBS.getOrDefault(command.getClass(), Verb.UNCLEAR);
+        Verb verb =
+                named(command.getClass().getSimpleName()).orElse(VERBS.getOrDefault(command.getClass(), Verb.UNCLEAR));
         if (command instanceof FollowUpCommand.Schedule step) {
             return of(step);
         }
@@ -194,10 +161,15 @@ public record CommandSummary(
     /** Reads a {@link #code}; empty if it is none. */
     static Optional<CommandSummary> parse(String code) {
         List<String> parts = List.of(code.split(":", -1));
+        return parts.size() == 3
+                ? named(parts.get(0)).map(verb -> of(verb, parts.get(1), parts.get(2)))
+                : Optional.empty();
+    }
+
+    private static Optional<Verb> named(String name) {
         return Stream.of(Verb.values())
-                .filter(verb -> parts.size() == 3 && verb.wireName().equals(parts.get(0)))
-                .findFirst()
-                .map(verb -> of(verb, parts.get(1), parts.get(2)));
+                .filter(verb -> verb.wireName().equals(name))
+                .findFirst();
     }
 
     /** Returns its name in forms and in the database, such as {@code Urge::1013}. */

@@ -12,7 +12,7 @@ import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.interpreter.learned.TurnSituations;
-import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.interpreter.policy.CommandPolicy.Result;
 import org.bandeng.interpreter.policy.Rule;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -40,20 +40,18 @@ public record StoredInterpretation(
     }
 
     /** Describes the decision of a plan that was carried out. */
-    public static StoredInterpretation of(Plan plan, Decision decision) {
+    public static StoredInterpretation of(Plan plan, Result chosen) {
         return new StoredInterpretation(
                 Stream.concat(
                                 CommandSummary.of(
-                                        decision.flatMap(StoredInterpretation::ifUnderstood),
+                                        chosen.decision().flatMap(StoredInterpretation::ifUnderstood),
                                         plan.situation().scripts())
                                         .stream(),
-                                Stream.of(CommandSummary.OTHER_MATTER).filter(any -> plan.marksOtherMatter(decision)))
+                                Stream.of(CommandSummary.OTHER_MATTER).filter(any -> chosen.mayBeOtherMatter()))
                         .toList(),
-                isExact(plan, decision),
+                isExact(plan, chosen),
                 TurnSituations.outline(plan.situation()),
-                plan.rules().get(plan.decisions().indexOf(decision)).stream()
-                        .map(Rule::code)
-                        .toList());
+                chosen.rules().stream().map(Rule::code).toList());
     }
 
     /** An apology or a word of advice beside a command is the bot's own, and would show as something that was not understood. */
@@ -64,8 +62,8 @@ public record StoredInterpretation(
     }
 
     /** An exact command that has declined leaves the message to the model. */
-    private static boolean isExact(Plan plan, Decision decision) {
-        int index = plan.decisions().indexOf(decision);
+    private static boolean isExact(Plan plan, Result chosen) {
+        int index = plan.results().indexOf(chosen);
         return index < plan.readings().size() && plan.readings().get(index).isExact();
     }
 

@@ -3,7 +3,6 @@ package org.bandeng.conversation.emergency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.emergency.CardAdvice.Line;
@@ -38,7 +37,7 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
 
     /** For a turn that ran no command. */
     public TurnResult applyTo(TurnResult result) {
-        return applyTo(result, new Decision.Execute(List.of()));
+        return applyTo(result, Decision.of());
     }
 
     public TurnResult applyTo(TurnResult result, Decision decision) {
@@ -54,17 +53,13 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
     }
 
     private Optional<TurnResult> toNewAlarm(TurnResult result, Decision decision) {
-        return decision.commands().stream()
-                .flatMap(command ->
-                        command instanceof EmergencyCommand.RaiseAlarm raise ? Stream.of(raise) : Stream.empty())
-                .findFirst()
-                .map(raise -> reply(
-                                result,
-                                Line.FIRST_ADVICE,
-                                Triage.NONE,
-                                raise.triage(),
-                                context.reader().mask(raise.words().text()))
-                        .whole());
+        return decision.each(EmergencyCommand.RaiseAlarm.class).findFirst().map(raise -> reply(
+                        result,
+                        Line.FIRST_ADVICE,
+                        Triage.NONE,
+                        raise.triage(),
+                        context.reader().mask(raise.words().text()))
+                .whole());
     }
 
     /** An emergency whose place is ambiguous gets its ticket with the answer. */
@@ -77,12 +72,8 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
         Situation.Emergency open = situation.emergency();
         boolean acute = open != null && !open.calledOff();
         AlarmSubject subject = new AlarmSubject(situation, alarm);
-        boolean named = result.reply().contains(alarm.number())
-                && decision.commands().stream().noneMatch(each -> each.startsReport(situation));
-        if (!acute
-                && !named
-                && !asksAboutDanger(result)
-                && decision.commands().stream().noneMatch(subject::isNamedBy)) {
+        boolean named = result.reply().contains(alarm.number()) && !decision.any(each -> each.startsReport(situation));
+        if (!acute && !named && !asksAboutDanger(result) && !decision.any(subject::isNamedBy)) {
             return Optional.empty();
         }
         Triage before = open == null ? alarm.triage() : alarm.triage().orKind(open.kind());
@@ -117,9 +108,8 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
     }
 
     private static boolean withdraws(KnownTicket alarm, Decision decision) {
-        return decision.commands().stream()
-                .anyMatch(command -> command instanceof FollowUpCommand.Withdraw withdraw
-                        && withdraw.ticket().equals(alarm));
+        return decision.any(command -> command instanceof FollowUpCommand.Withdraw withdraw
+                && withdraw.ticket().equals(alarm));
     }
 
     /** Nobody comes to check, so the line for afterwards is all the help that is left. */
@@ -128,8 +118,7 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
                 .limit(1)
                 .filter(ticket -> ticket.isOwn() && ticket.urgent() && ticket.status() == KnownTicket.Status.WITHDRAWN)
                 .filter(ticket -> ticket.changed().compareTo(KnownTicket.ONE_TALK) <= 0)
-                .filter(any -> !situation.isTakingReport()
-                        && decision.commands().stream().noneMatch(each -> each.startsReport(situation)))
+                .filter(any -> !situation.isTakingReport() && !decision.any(each -> each.startsReport(situation)))
                 .findFirst()
                 .map(ticket -> Triage.of(ticket.words(), analyses()))
                 .map(triage -> afterwards(result, triage));
@@ -163,10 +152,9 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
     private static boolean isRemarkOn(KnownTicket ticket, Decision decision) {
         return (decision instanceof Decision.Confirm confirm
                         && confirm.question().tickets().contains(ticket.number()))
-                || decision.commands().stream()
-                        .anyMatch(command -> command instanceof FollowUpCommand about
-                                && about.ticket().equals(ticket)
-                                && List.of("words", "detail", "question").contains(about.reply()));
+                || decision.any(command -> command instanceof FollowUpCommand about
+                        && about.ticket().equals(ticket)
+                        && List.of("words", "detail", "question").contains(about.reply()));
     }
 
     private CardReply reply(TurnResult result, Line line, Triage before) {

@@ -6,12 +6,12 @@ import java.util.Map;
 import org.bandeng.chinese.Clauses;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
+import org.bandeng.conversation.EnglishReplies;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.Plan;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.correction.StoredInterpretation;
 import org.bandeng.conversation.emergency.EmergencyReplies;
-import org.bandeng.conversation.reply.EnglishReplies;
 import org.bandeng.conversation.reply.RepeatedQuestions;
 import org.bandeng.conversation.reply.SubjectReplies;
 import org.bandeng.conversation.state.StoredConversation;
@@ -21,13 +21,13 @@ import org.bandeng.dialog.OpenReport;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
-import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.policy.CommandPolicy;
+import org.bandeng.interpreter.policy.CommandPolicy.Result;
 import org.bandeng.interpreter.policy.Decision;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -69,21 +69,22 @@ public class CommandExecutor {
         StoredConversation before =
                 open == null ? given.before() : given.before().about(open.ticket(), clock.instant());
         // A confirmation that can no longer be answered does not count against a new one.
-        boolean waits = given.isInDialog()
-                || plan.situation().question(OpenQuestion.Source.CONFIRMATION).isPresent();
+        boolean waits = given.isInDialog() || plan.situation().confirmation().isPresent();
         MessageContext context = given.with(before.withConfirmation(null).withAsked(waits ? before.asked() : List.of()))
                 .withUnderstood(new MessageContext.Understood(plan.text(), plan.notes(), plan.answers()));
         EmergencyReplies cards = new EmergencyReplies(plan.situation(), plan.text(), context);
         SubjectReplies subjects = new SubjectReplies(plan, before.subject(), clock.instant());
-        return Flux.fromIterable(plan.decisions())
-                .concatMap(decision -> inStory(decision, plan, context)
-                        .flatMap(result -> withinLimit(result, decision, plan.situation(), context))
-                        .map(result -> withAdvice(result, decision, plan, context))
-                        .map(result -> subjects.applyTo(result, decision))
-                        .map(result -> RepeatedQuestions.reword(result, given, decision.commands()))
-                        .map(result -> cards.applyTo(result, decision))
-                        .flatMap(result -> new EnglishScript(dialogs, actions, context).applyTo(result, decision))
-                        .map(result -> result.withInterpretation(StoredInterpretation.of(plan, decision))))
+        return Flux.fromIterable(plan.results())
+                .concatMap(chosen -> inStory(chosen, plan, context)
+                        .flatMap(result -> withinLimit(result, chosen.decision(), plan.situation(), context))
+                        .map(result -> withAdvice(result, chosen.decision(), plan, context))
+                        .map(result -> subjects.applyTo(result, chosen))
+                        .map(result -> RepeatedQuestions.reword(
+                                result, given, chosen.decision().commands()))
+                        .map(result -> cards.applyTo(result, chosen.decision()))
+                        .flatMap(result ->
+                                new EnglishScript(dialogs, actions, context).applyTo(result, chosen.decision()))
+                        .map(result -> result.withInterpretation(StoredInterpretation.of(plan, chosen))))
                 .next()
                 .switchIfEmpty(Mono.defer(() -> dialogs.runEvent("not-understood", context)
                         .flatMap(result -> withinLimit(result, Decision.of(), plan.situation(), context))
@@ -91,8 +92,9 @@ public class CommandExecutor {
     }
 
     /** Commands act beside a story, and take no words out of it. */
-    private Mono<TurnResult> inStory(Decision decision, Plan plan, MessageContext given) {
-        String story = plan.storyOf(decision);
+    private Mono<TurnResult> inStory(Result chosen, Plan plan, MessageContext given) {
+        Decision decision = chosen.decision();
+        String story = chosen.story();
         MessageContext context = given.withUnderstood(given.understood().withStory(story));
         boolean goesOn = decision.named()
                         .anyMatch(ticket -> !plan.situation().storyOf(ticket).isEmpty())
@@ -119,7 +121,7 @@ public class CommandExecutor {
     private static boolean passesOverDangerQuestion(Decision decision, Situation situation) {
         return decision instanceof Decision.Confirm confirm
                 && confirm.again()
-                && confirm.question().kind() == Confirmation.Kind.DANGER
+                && decision.asks(Confirmation.Kind.DANGER)
                 && !confirm.question().isAboutCrisis(situation.texts());
     }
 
@@ -199,7 +201,7 @@ public class CommandExecutor {
             return inOrder(
                     rest,
                     before.withState(state.withDialogState(
-                            OpenReport.withDetail(context.release().scripts(), state.dialogState(), detail.words()))),
+                            OpenReport.withDetail(context.scripts(), state.dialogState(), detail.words()))),
                     context);
         }
         Mono<TurnResult> result = Mono.defer(() -> handlerOf(command).handle(command, context.with(before.after())))

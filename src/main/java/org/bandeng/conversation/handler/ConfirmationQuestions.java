@@ -19,7 +19,6 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -58,9 +57,10 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
     /** Returns the words that came instead of an answer; empty if they only agree or choose a ticket, or a command has taken them. */
     private static String insteadOfAnswer(Decision.Confirm confirm, Situation situation, MessageContext context) {
         String text = context.understood().text();
-        boolean chooses = situation.question(OpenQuestion.Source.CONFIRMATION).orElse(null)
-                        instanceof OpenQuestion.OfConfirmation open
-                && !open.waiting().tickets().equals(confirm.question().tickets());
+        boolean chooses = situation
+                .confirmation()
+                .filter(open -> !open.tickets().equals(confirm.question().tickets()))
+                .isPresent();
         boolean tells = AnswerPatterns.isSentence(text)
                 && !chooses
                 && !YesNo.of(text).isAnswer()

@@ -51,7 +51,7 @@ public class CorrectionHandlers implements CommandHandlers {
                 command.adds(),
                 command.note().isEmpty() ? list : command.note());
         return actions.execute(action, context)
-                .filter(outcome -> Boolean.parseBoolean(outcome.values().get("changed")))
+                .filter(outcome -> outcome.isTrue("changed"))
                 .flatMap(outcome -> dialogs.say(
                         context.withoutSideQuestion(),
                         texts.part(
@@ -64,20 +64,18 @@ public class CorrectionHandlers implements CommandHandlers {
         return actions.execute(
                         new DialogAction.ReplaceCategory(command.ticket().number(), command.script(), command.title()),
                         context)
-                .filter(outcome -> Boolean.parseBoolean(outcome.values().get("changed")))
+                .filter(outcome -> outcome.isTrue("changed"))
                 .flatMap(outcome -> locate(command, context).defaultIfEmpty(outcome))
                 .flatMap(outcome -> dialogs.say(
                         context,
-                        context.release()
-                                .notices()
-                                .part(
-                                        ReplyPart.Kind.RECEIPT,
-                                        "category-replaced",
-                                        Map.of(
-                                                "title",
-                                                command.title(),
-                                                "due",
-                                                outcome.values().getOrDefault("ticket.due", "")))));
+                        context.part(
+                                ReplyPart.Kind.RECEIPT,
+                                "category-replaced",
+                                Map.of(
+                                        "title",
+                                        command.title(),
+                                        "due",
+                                        outcome.values().getOrDefault("ticket.due", "")))));
     }
 
     /** An enquiry has no place, and the report that it has become would reach no repairer without one. */
@@ -99,8 +97,7 @@ public class CorrectionHandlers implements CommandHandlers {
                 .collect(Collectors.joining("\n"));
         KnownTicket first = tickets.get(0);
         boolean unplaced = command.repair() == Repair.PLACE
-                && (KnownPlace.of(context.reader(), first).isVague()
-                        || first.isEnquiry(context.release().scripts()));
+                && (KnownPlace.of(context.reader(), first).isVague() || first.isEnquiry(context.scripts()));
         ReplyPart question = texts.part(
                 ReplyPart.Kind.QUESTION,
                 tickets.size() > 1
@@ -121,11 +118,7 @@ public class CorrectionHandlers implements CommandHandlers {
         return actions.execute(new DialogAction.AddToTicket(number, command.note()), context)
                 .then(Mono.defer(() -> dialogs.say(
                         context,
-                        context.release()
-                                .notices()
-                                .part(
-                                        ReplyPart.Kind.RECEIPT,
-                                        "repair-place-unknown",
-                                        Map.of("ticket.number", number)))));
+                        context.part(
+                                ReplyPart.Kind.RECEIPT, "repair-place-unknown", Map.of("ticket.number", number)))));
     }
 }

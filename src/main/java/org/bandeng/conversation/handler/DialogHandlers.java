@@ -57,9 +57,7 @@ public class DialogHandlers implements CommandHandlers {
 
     /** Starts the script for an event as if the resident had asked for it by name. */
     static Input start(String event, Input.Words words, MessageContext context) {
-        String script =
-                context.release().scripts().forEvent(event).map(Script::name).orElse("");
-        return new Input.Command(
-                Input.Command.Type.START, words.withAnalysis(words.analysis().withScript(script)));
+        String script = context.scripts().forEvent(event).map(Script::name).orElse("");
+        return new Input.Command(Input.Command.Type.START, words.forScript(script));
     }
 }

@@ -60,7 +60,7 @@ public class EmergencyHandlers implements CommandHandlers {
      * out, so that the reply is about the danger alone. Returns empty if none waits.
      */
     private Mono<MessageContext> withoutWaitingReport(EmergencyCommand.RaiseAlarm alarm, MessageContext context) {
-        Scripts scripts = context.release().scripts();
+        Scripts scripts = context.scripts();
         boolean waits = OpenReport.waitsForPlaceIfNeeded(scripts, context.dialogState())
                 && OpenReport.unregistered(scripts, context.dialogState())
                         .filter(report ->
@@ -76,7 +76,7 @@ public class EmergencyHandlers implements CommandHandlers {
         Mono<String> place = Mono.defer(() -> actions.execute(new DialogAction.FindTicket(number), context))
                 .map(found -> found.values().getOrDefault("ticket.place", ""));
         return place.flatMap(before -> turn.flatMap(result -> place.filter(now -> !now.equals(before))
-                .map(now -> context.release().notices().render("emergency-place", Map.of("ticket.place", now)))
+                .map(now -> context.render("emergency-place", Map.of("ticket.place", now)))
                 .map(text -> result.with(ReplyPart.Kind.RECEIPT.of(text)))
                 .defaultIfEmpty(result)));
     }
@@ -88,7 +88,7 @@ public class EmergencyHandlers implements CommandHandlers {
                 return actions.execute(action, context);
             }
             return actions.execute(new DialogAction.RaiseAlarm(number, open.summary()), context)
-                    .map(outcome -> Boolean.parseBoolean(outcome.values().get("changed")))
+                    .map(outcome -> outcome.isTrue("changed"))
                     .flatMap(raised -> raised ? atFinerPlace(number, open, context) : actions.execute(open, context));
         };
     }
@@ -122,12 +122,12 @@ public class EmergencyHandlers implements CommandHandlers {
 
     /** The ticket stays open as a matter for today, so somebody looks at it soon even if the bot has misunderstood. */
     private Mono<TurnResult> lower(EmergencyCommand.NoDanger command, MessageContext context) {
-        Script script = context.release().scripts().named(command.script()).orElse(null);
+        Script script = context.scripts().named(command.script()).orElse(null);
         String number = command.ticket().number();
         return actions.execute(
                         new DialogAction.LowerAlarm(number, command.words().text()), context)
                 .flatMap(lowered -> {
-                    if (!Boolean.parseBoolean(lowered.values().get("changed"))) {
+                    if (!lowered.isTrue("changed")) {
                         return callOff(command.ticket(), command.words(), context);
                     }
                     Mono<Input.Outcome> sorted = script == null
@@ -143,8 +143,7 @@ public class EmergencyHandlers implements CommandHandlers {
                         values.put("due", values.getOrDefault("ticket.due", ""));
                         String notice =
                                 values.getOrDefault("ticket.place", "").isEmpty() ? "no-danger-where" : "no-danger";
-                        return dialogs.say(
-                                context.with(calm), context.release().notices().render(notice, values));
+                        return dialogs.say(context.with(calm), context.render(notice, values));
                     });
                 });
     }

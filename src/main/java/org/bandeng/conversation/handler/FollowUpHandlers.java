@@ -107,8 +107,7 @@ public class FollowUpHandlers implements CommandHandlers {
         }
         boolean asks = command instanceof FollowUpCommand.AskAbout && !reply.equals("question");
         // A dialog folder of an earlier release has no script for questions.
-        boolean scripted =
-                asks && context.release().scripts().forEvent("ticket-question").isPresent();
+        boolean scripted = asks && context.scripts().forEvent("ticket-question").isPresent();
         String former = ANSWERED_BY_THE_BOT.contains(reply) ? "choice" : "question";
         known.put(scripted ? "asks" : "reply", asks && !scripted ? former : reply);
         return dialogs.runTurn(
@@ -130,9 +129,9 @@ public class FollowUpHandlers implements CommandHandlers {
     /** A ticket that is for today already can only be urged. */
     private Mono<TurnResult> raisePriority(FollowUpCommand.RaisePriority command, MessageContext context) {
         return actions.execute(new DialogAction.Prioritize(number(command), text(command)), context)
-                .flatMap(outcome -> isTrue("changed", outcome) && isTrue("ticket.unattended", outcome)
+                .flatMap(outcome -> outcome.isTrue("changed") && outcome.isTrue("ticket.unattended")
                         ? sayUnattended(outcome, context)
-                        : run(command, isTrue("changed", outcome) ? command.reply() : "urge", outcome, context));
+                        : run(command, outcome.isTrue("changed") ? command.reply() : "urge", outcome, context));
     }
 
     /** The script would promise haste for a job that nobody can take today. */
@@ -148,14 +147,11 @@ public class FollowUpHandlers implements CommandHandlers {
     }
 
     private Mono<TurnResult> recategorize(FollowUpCommand.Recategorize command, MessageContext context) {
-        String title = context.release()
-                .scripts()
-                .named(command.script())
-                .map(Script::title)
-                .orElse("");
+        String title =
+                context.scripts().named(command.script()).map(Script::title).orElse("");
         return actions.execute(
                         new DialogAction.Recategorize(number(command), command.script(), title, text(command)), context)
-                .flatMap(outcome -> isTrue("changed", outcome)
+                .flatMap(outcome -> outcome.isTrue("changed")
                                 || "withdrawn".equals(outcome.values().get("ticket.status"))
                         ? run(command, "category", outcome, context)
                         : say(
@@ -171,7 +167,7 @@ public class FollowUpHandlers implements CommandHandlers {
                     Map<String, String> values = ticketVariables(outcome);
                     // The one with an agreed visit stays.
                     values.put("number", duplicate.equals(values.get("ticket.number")) ? number(command) : duplicate);
-                    return isTrue("changed", outcome)
+                    return outcome.isTrue("changed")
                             ? say("tickets-merged", values, context.withoutSideQuestion())
                             : run(command, context);
                 });
@@ -179,10 +175,10 @@ public class FollowUpHandlers implements CommandHandlers {
 
     /** The first release's script knows no withdrawal, and stays in force if the office has edited it. */
     private Mono<TurnResult> withdraw(FollowUpCommand.Withdraw command, MessageContext context) {
-        boolean inScript = context.release().scripts().all().stream()
+        boolean inScript = context.scripts().all().stream()
                 .flatMap(script -> script.steps().stream())
                 .anyMatch(step -> step instanceof Step.Perform perform && perform.action() == Step.Action.WITHDRAW);
-        boolean enquiry = command.ticket().isEnquiry(context.release().scripts());
+        boolean enquiry = command.ticket().isEnquiry(context.scripts());
         return inScript && !enquiry
                 ? run(command, context)
                 : actions.execute(new DialogAction.Withdraw(number(command), text(command)), context)
@@ -190,7 +186,7 @@ public class FollowUpHandlers implements CommandHandlers {
                             Map<String, String> values = ticketVariables(outcome);
                             values.put("ticket.number", number(command));
                             values.put(NotificationTexts.KIND, enquiry ? "enquiry" : "");
-                            String usual = isTrue("withdrawn", outcome) ? "withdraw-done" : "withdraw-too-late";
+                            String usual = outcome.isTrue("withdrawn") ? "withdraw-done" : "withdraw-too-late";
                             return say(
                                     outcome.values().getOrDefault(DialogActionExecutor.UNCHANGED, usual),
                                     values,
@@ -224,7 +220,7 @@ public class FollowUpHandlers implements CommandHandlers {
         Mono<Input.Outcome> ticket = command.ticket().surveyed() == null
                 ? actions.execute(new DialogAction.RetractRating(number(command), text(command)), context)
                 : command.score() == 0 ? note(command, context).then(find(command, context)) : find(command, context);
-        return ticket.flatMap(found -> command.ticket().surveyed() == null && !isTrue("retracted", found)
+        return ticket.flatMap(found -> command.ticket().surveyed() == null && !found.isTrue("retracted")
                 ? run(command, "words", found, context)
                 : dialogs.runTurn(
                         context.withoutSideQuestion(),
@@ -244,11 +240,7 @@ public class FollowUpHandlers implements CommandHandlers {
     }
 
     private Mono<TurnResult> say(String notice, Map<String, String> values, MessageContext context) {
-        return dialogs.say(context, context.release().notices().part(ReplyPart.Kind.RECEIPT, notice, values));
-    }
-
-    private static boolean isTrue(String name, Input.Outcome outcome) {
-        return Boolean.parseBoolean(outcome.values().get(name));
+        return dialogs.say(context, context.part(ReplyPart.Kind.RECEIPT, notice, values));
     }
 
     private static String number(FollowUpCommand command) {

@@ -3,7 +3,6 @@ package org.bandeng.conversation.handler;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.conversation.DialogActionExecutor;
@@ -59,11 +58,9 @@ public class GeneralHandlers implements CommandHandlers {
 
     /** An open question for the new address ends too. */
     private Mono<TurnResult> moveAway(MessageContext context) {
-        boolean asksAddress = Optional.ofNullable(context.before().dialogState().top())
-                .flatMap(top -> context.release().scripts().named(top.dialog()))
-                .filter(script -> script.isForEvent("address"))
-                .isPresent();
-        MessageContext after = asksAddress ? context.with(context.before().withoutTop()) : context;
+
+        MessageContext after =
+                context.isAskedBy("address") ? context.with(context.before().withoutTop()) : context;
         return actions.execute(new DialogAction.MoveAway(), context)
                 .then(Mono.defer(() -> say("move-away-done", Map.of(), after)));
     }
@@ -83,7 +80,7 @@ public class GeneralHandlers implements CommandHandlers {
     }
 
     private Mono<TurnResult> returnToBot(GeneralCommand.ReturnToBot command, MessageContext context) {
-        return context.release().scripts().all().stream()
+        return context.scripts().all().stream()
                 .filter(script -> script.steps().stream()
                         .anyMatch(step ->
                                 step instanceof Step.Perform perform && perform.action() == Step.Action.HAND_BACK))
@@ -96,10 +93,7 @@ public class GeneralHandlers implements CommandHandlers {
         return actions.execute(new DialogAction.FindTicket(command.number()), context)
                 .map(found -> found.values()
                         .getOrDefault(
-                                "ticket.line",
-                                context.release()
-                                        .notices()
-                                        .render("ticket-not-found", Map.of("number", command.number()))))
+                                "ticket.line", context.render("ticket-not-found", Map.of("number", command.number()))))
                 .flatMap(
                         line -> dialogs.runTurn(context, Input.Event.of("ticket-number", Map.of("ticket.line", line))));
     }
@@ -109,8 +103,7 @@ public class GeneralHandlers implements CommandHandlers {
         Input input = context.isInDialog()
                 ? new Input.Command(Input.Command.Type.ADD_DETAIL, command.words())
                 : opening(command.words());
-        return dialogs.runTurn(context, input)
-                .map(result -> result.precededBy(context.release().notices().render("apology", Map.of())));
+        return dialogs.runTurn(context, input).map(result -> result.precededBy(context.render("apology", Map.of())));
     }
 
     /** Without a category, the bot asks what has happened. */
@@ -121,14 +114,13 @@ public class GeneralHandlers implements CommandHandlers {
     }
 
     private Mono<TurnResult> passOn(GeneralCommand.PassOn command, MessageContext context) {
-        boolean noted = command.isBesideNote();
+        boolean noted = command.equals(GeneralCommand.PassOn.BESIDE_NOTE);
         if (noted && context.resident().isWithStaff() && context.before().passedOnAt() != null) {
             // Earlier words still wait, and staff need no second alert.
             return Mono.empty();
         }
-        ReplyPart reply = context.release()
-                .notices()
-                .part(noted ? ReplyPart.Kind.ADVICE : ReplyPart.Kind.ANSWER, command.notice(), Map.of());
+        ReplyPart reply =
+                context.part(noted ? ReplyPart.Kind.ADVICE : ReplyPart.Kind.ANSWER, command.notice(), Map.of());
         return actions.execute(new DialogAction.HandOver(), context)
                 .then(Mono.defer(
                         () -> dialogs.say(context.with(context.before().withPassedOnAt(clock.instant())), reply)));
@@ -147,6 +139,6 @@ public class GeneralHandlers implements CommandHandlers {
     }
 
     private Mono<TurnResult> say(String notice, Map<String, String> values, MessageContext context) {
-        return dialogs.say(context, context.release().notices().render(notice, values));
+        return dialogs.say(context, context.render(notice, values));
     }
 }

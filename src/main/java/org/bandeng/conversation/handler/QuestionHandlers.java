@@ -87,10 +87,10 @@ public class QuestionHandlers implements CommandHandlers {
         if (topic == AskedQuestion.Topic.BOT || topic == AskedQuestion.Topic.WHO_MAY_REPORT) {
             return choice.officesWord()
                     .map(found -> quoted(found, context))
-                    .or(() -> Optional.of(notice("answer-" + topic.code(), Map.of(), context)));
+                    .or(() -> Optional.of(context.part(ReplyPart.Kind.ANSWER, "answer-" + topic.code(), Map.of())));
         }
         if (command.withReport() && topic.isAboutProgress()) {
-            return Optional.of(notice("question-" + topic.code(), Map.of(), context));
+            return Optional.of(context.part(ReplyPart.Kind.ANSWER, "question-" + topic.code(), Map.of()));
         }
         return Optional.of(standard.of(command.report(), topic, context))
                 .filter(answer -> !answer.isEmpty())
@@ -109,7 +109,7 @@ public class QuestionHandlers implements CommandHandlers {
     }
 
     private static ReplyPart quoted(FoundAnswer found, MessageContext context) {
-        return notice("side-answer", Map.of("text", found.text(), "note", found.source()), context);
+        return context.part(ReplyPart.Kind.ANSWER, "side-answer", Map.of("text", found.text(), "note", found.source()));
     }
 
     private Mono<TurnResult> passOn(List<AskedQuestion> questions, AnswerQuestions command, MessageContext context) {
@@ -118,29 +118,19 @@ public class QuestionHandlers implements CommandHandlers {
         if (command.withReport()) {
             return dialogs.say(
                     context.with(context.before()
-                            .withDialogState(
-                                    OpenReport.withDetail(context.release().scripts(), context.dialogState(), words))),
-                    notice("question-with-report", Map.of("kind", kind), context));
+                            .withDialogState(OpenReport.withDetail(context.scripts(), context.dialogState(), words))),
+                    context.part(ReplyPart.Kind.ANSWER, "question-with-report", Map.of("kind", kind)));
         }
         if (!command.ticket().isEmpty()) {
             return actions.execute(new DialogAction.AddToTicket(command.ticket(), words.text()), context)
                     .then(Mono.defer(() -> dialogs.say(
                             context,
-                            notice("question-on-ticket", Map.of("ticket.number", command.ticket()), context))));
+                            context.part(
+                                    ReplyPart.Kind.ANSWER,
+                                    "question-on-ticket",
+                                    Map.of("ticket.number", command.ticket())))));
         }
-        String faq = context.release().scripts().all().stream()
-                .filter(Script::answersQuestions)
-                .map(Script::name)
-                .findFirst()
-                .orElse("");
-        return dialogs.runTurn(
-                context,
-                new Input.Command(
-                        Input.Command.Type.START,
-                        words.withAnalysis(words.analysis().withScript(faq))));
-    }
-
-    private static ReplyPart notice(String name, Map<String, String> values, MessageContext context) {
-        return context.release().notices().part(ReplyPart.Kind.ANSWER, name, values);
+        String faq = context.scripts().faq().map(Script::name).orElse("");
+        return dialogs.runTurn(context, new Input.Command(Input.Command.Type.START, words.forScript(faq)));
     }
 }

@@ -55,7 +55,7 @@ public record QuestionLimit(DialogRunner dialogs) {
 
     /** A resident who asks something instead of naming a place gets their ticket with the answer, and is not asked again. */
     Mono<TurnResult> afterSideQuestion(TurnResult result, MessageContext context) {
-        Scripts scripts = context.release().scripts();
+        Scripts scripts = context.scripts();
         String id = askedByScript(result, context);
         boolean again = id != null
                 && result.after().asked().contains(id)
@@ -98,7 +98,7 @@ public record QuestionLimit(DialogRunner dialogs) {
         if (isUsedUp(id, after)) {
             return safe.get();
         }
-        QuestionIds ids = new QuestionIds(context.release().scripts(), after.dialogState());
+        QuestionIds ids = new QuestionIds(context.scripts(), after.dialogState());
         boolean waits = after.dialogState().top() != null || after.confirmation() != null;
         Stream<String> open = after.asked().stream().filter(each -> waits && !ids.isAnswered(each));
         return Mono.just(result.withState(
@@ -115,14 +115,14 @@ public record QuestionLimit(DialogRunner dialogs) {
 
     private static @Nullable String askedByScript(TurnResult result, MessageContext context) {
         Optional<String> waiting =
-                new QuestionIds(context.release().scripts(), result.after().dialogState()).waiting();
+                new QuestionIds(context.scripts(), result.after().dialogState()).waiting();
         return waiting.filter(any -> result.parts().stream().anyMatch(part -> part.is(ReplyPart.Kind.QUESTION)))
                 .orElse(null);
     }
 
     private static TurnResult withoutQuestion(TurnResult result) {
-        TurnResult rest = result.without(ReplyPart.Kind.QUESTION).without(ReplyPart.Kind.LEAD_IN);
-        return new TurnResult(
-                rest.parts(), Map.of(), rest.after(), rest.turn(), rest.forwarded(), rest.interpretation());
+        return result.without(ReplyPart.Kind.QUESTION)
+                .without(ReplyPart.Kind.LEAD_IN)
+                .withChoices(Map.of());
     }
 }

@@ -33,7 +33,7 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
     /** Handles the first timeout of a question, or its {@code last}. */
     public Mono<TurnResult> handle(MessageContext context, boolean last) {
         QuestionLimit limit = new QuestionLimit(dialogs);
-        Scripts scripts = context.release().scripts();
+        Scripts scripts = context.scripts();
         boolean needsNoAnswer = OpenReport.needsNoAnswer(scripts, context.dialogState());
         boolean optional = DialogEngine.pendingQuestion(scripts, context.dialogState())
                 .filter(Question::optional)
@@ -54,7 +54,7 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
     /** Returns whether the timeout has put words aside that are on no ticket, so that a person must read them. That includes a report that only seems to be given up. */
     public static boolean leavesWordsUnread(TurnResult result, MessageContext context) {
         ConversationState before = context.dialogState();
-        boolean hasWords = OpenReport.unregistered(context.release().scripts(), before)
+        boolean hasWords = OpenReport.unregistered(context.scripts(), before)
                 .filter(report -> !report.answered().isEmpty()
                         || (report.opening().tapped().isEmpty()
                                 && AnswerPatterns.isSentence(report.opening().text())))
@@ -68,8 +68,7 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
     /** Skips all further questions, also those of other reports, because the resident has stopped answering. */
     private Mono<TurnResult> register(TurnResult result, MessageContext context, int questionsLeft) {
         if (questionsLeft == 0
-                || OpenReport.unregistered(
-                                context.release().scripts(), result.after().dialogState())
+                || OpenReport.unregistered(context.scripts(), result.after().dialogState())
                         .isEmpty()) {
             // A confirmation that still waits keeps its count.
             return Mono.just(
@@ -88,12 +87,11 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
 
     /** The bot also asks for the place of what is only maybe a report. An answer would have settled that. */
     private boolean isSurelyReport(MessageContext context) {
-        DialogFrame report = OpenReport.unregistered(context.release().scripts(), context.dialogState())
+        DialogFrame report = OpenReport.unregistered(context.scripts(), context.dialogState())
                 .orElseThrow();
         Input.Words words = report.opening();
         if (words.today()
-                || context.release()
-                        .soundsLikeReport(context.reader().understanding().categories(words.text()))
+                || context.soundsLikeReport(words.text())
                 || !report.answered().isEmpty()
                 || report.answers().containsKey(OpenReport.COMPLAINT)) {
             return true;

@@ -86,8 +86,7 @@ public record DialogTurn(
     private static String pendingStep(MessageContext context, @Nullable DialogFrame top) {
         return top == null
                 ? ""
-                : context.release()
-                        .scripts()
+                : context.scripts()
                         .of(top)
                         .map(script -> script.nameOf(top.at()))
                         .orElse("");
@@ -118,8 +117,7 @@ public record DialogTurn(
 
     private static boolean isCancel(MessageContext context, String ran) {
         int at = Integer.parseInt(ran.substring(ran.indexOf(':') + 1));
-        return context.release()
-                .scripts()
+        return context.scripts()
                 .named(dialogOf(ran))
                 .filter(script -> at < script.steps().size())
                 .map(script -> script.steps().get(at))

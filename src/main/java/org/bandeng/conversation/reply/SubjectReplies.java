@@ -11,12 +11,15 @@ import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.state.StoredSubject;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.ReplyPart;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Repair;
 import org.bandeng.interpreter.llm.ModelGuard;
+import org.bandeng.interpreter.policy.CommandPolicy.Result;
 import org.bandeng.interpreter.policy.Decision;
+import org.bandeng.notification.ChatQuestion;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +33,8 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
     /** The state stays small, and later pieces hardly change what a story is about. */
     private static final int MAX_PIECES = 8;
 
-    public TurnResult applyTo(TurnResult result, Decision decision) {
+    public TurnResult applyTo(TurnResult result, Result chosen) {
+        Decision decision = chosen.decision();
         StoredSubject subject = subjectOf(decision).orElse(null);
         if (subject == null) {
             return result.withState(result.after().withSubject(null));
@@ -46,7 +50,7 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
         TurnResult reply = repeated ? shortened(result) : result;
         Optional<StoredSubject> sameStory = continued.filter(
                 last -> plan.subject() != null && !plan.subject().ours());
-        boolean marked = plan.marksOtherMatter(decision) && !result.reply().isEmpty();
+        boolean marked = chosen.mayBeOtherMatter() && !result.reply().isEmpty();
         boolean offered = sameStory.filter(StoredSubject::offered).isPresent();
         boolean offers = marked && plan.suggestsOtherMatter() && !offered;
         StoredSubject next = subject.withOffered(offered || offers)
@@ -54,17 +58,17 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
                         marked
                                 ? plan.text()
                                 : continued.map(StoredSubject::otherMatter).orElse(""))
-                .withStory(extended(sameStory.map(StoredSubject::story).orElse(List.of()), decision));
+                .withStory(extended(sameStory.map(StoredSubject::story).orElse(List.of()), chosen));
         return (offers ? offering(reply, decision) : reply)
                 .withState(result.after().withSubject(next));
     }
 
     /** A language model may see the story, so words in confidence stay out of it. */
-    private List<String> extended(List<String> story, Decision decision) {
+    private List<String> extended(List<String> story, Result chosen) {
         boolean goesOn = story.size() < MAX_PIECES
                 && !ModelGuard.isPrivate(plan.situation())
-                && !plan.storyOf(decision).isEmpty()
-                && decision.keepsWords();
+                && !chosen.story().isEmpty()
+                && chosen.decision().keepsWords();
         return goesOn ? Stream.concat(story.stream(), Stream.of(plan.text())).toList() : story;
     }
 
@@ -78,28 +82,20 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
     private Optional<StoredSubject> subjectOf(Decision decision) {
         Subject subject = plan.subject();
         // After a step on a job, a colleague's next words are about that job and not about an earlier visit.
-        if (decision.has(GeneralCommand.Work.class)
-                || decision.commands().stream().anyMatch(each -> each.startsReport(plan.situation()))) {
+        if (decision.has(GeneralCommand.Work.class) || decision.any(each -> each.startsReport(plan.situation()))) {
             return Optional.empty();
         }
-        boolean added = decision.onlyAdds();
-        Optional<String> ticket = decision.commands().stream()
-                .filter(FollowUpCommand.class::isInstance)
-                .map(command -> ((FollowUpCommand) command).ticket().number())
+        String ticket = decision.named()
                 .findFirst()
-                .or(() -> subject instanceof Subject.OfTicket about
-                        ? Optional.of(about.ticket().number())
-                        : Optional.empty());
-        return ticket.map(number -> new StoredSubject(number, null, now, added, "", List.of(), false))
-                .or(() -> Optional.ofNullable(subject)
-                        .map(other -> new StoredSubject(
-                                "",
-                                other instanceof Subject.OfFeature about ? about.question() : null,
-                                now,
-                                added,
-                                "",
-                                List.of(),
-                                false)));
+                .map(KnownTicket::number)
+                .orElse(
+                        subject instanceof Subject.OfTicket about
+                                ? about.ticket().number()
+                                : "");
+        ChatQuestion question =
+                ticket.isEmpty() && subject instanceof Subject.OfFeature about ? about.question() : null;
+        return Optional.of(new StoredSubject(ticket, question, now, decision.onlyAdds(), "", List.of(), false))
+                .filter(any -> subject != null || !ticket.isEmpty());
     }
 
     private TurnResult shortened(TurnResult result) {
@@ -115,7 +111,7 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
         NotificationTexts texts = plan.situation().texts();
         String words =
                 texts.words(Repair.OTHER_MATTER).words().stream().findFirst().orElse("");
-        boolean noted = decision.commands().stream().anyMatch(FollowUpCommand.Comment.class::isInstance);
+        boolean noted = decision.has(FollowUpCommand.Comment.class);
         return (noted ? result.without(ReplyPart.Kind.HINT) : result)
                 .with(texts.part(ReplyPart.Kind.ADVICE, "other-matter-offer", Map.of("text", words)));
     }

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.StandardReplies;
 import org.bandeng.dialog.Template;
-import org.bandeng.dialog.Translation;
 import org.bandeng.yaml.ClosestName;
 import org.bandeng.yaml.Problem;
 import org.bandeng.yaml.YamlFile;
@@ -61,7 +61,7 @@ final class PhrasesFile {
         Template template = new Template(text);
         // The table of translations repeats the lines of any script, with their variables.
         template.names().stream()
-                .filter(used -> !key.equals(Translation.TABLE))
+                .filter(used -> !key.equals(NotificationTexts.ENGLISH_LINES))
                 .filter(used -> !given.contains(used))
                 .forEach(used -> map.problemAt(
                         key,

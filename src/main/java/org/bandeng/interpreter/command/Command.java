@@ -31,10 +31,7 @@ public sealed interface Command
 
     /** Returns whether it leaves its words with their subject, be it as a note, a complaint or a question. */
     default boolean addsWords() {
-        return this instanceof DialogCommand.AddDetail
-                || (this instanceof GeneralCommand.AnswerQuestions asked
-                        && (asked.withReport() || !asked.ticket().isEmpty()))
-                || (this instanceof GeneralCommand.Feature feature && feature.takesNote());
+        return false;
     }
 
     /** Returns whether it only puts words on a ticket. */

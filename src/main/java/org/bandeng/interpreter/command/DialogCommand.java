@@ -55,7 +55,12 @@ public sealed interface DialogCommand extends Command {
     record Correct(Input.Words words) implements DialogCommand {}
 
     /** Adds to the report that is being taken, without answering. */
-    record AddDetail(Input.Words words) implements DialogCommand {}
+    record AddDetail(Input.Words words) implements DialogCommand {
+        @Override
+        public boolean addsWords() {
+            return true;
+        }
+    }
 
     /** Says that the sender cannot or will not answer. */
     record Skip(Input.Words words) implements DialogCommand {}

@@ -37,6 +37,11 @@ public sealed interface GeneralCommand extends Command {
         public boolean withReport() {
             return !report.isEmpty();
         }
+
+        @Override
+        public boolean addsWords() {
+            return withReport() || !ticket.isEmpty();
+        }
     }
 
     /** Answers a question from the office's knowledge, and declines if that has no answer. */
@@ -116,10 +121,6 @@ public sealed interface GeneralCommand extends Command {
 
         /** For words that their subject has got already. */
         public static final PassOn BESIDE_NOTE = new PassOn("passed-on-too");
-
-        public boolean isBesideNote() {
-            return equals(BESIDE_NOTE);
-        }
     }
 
     /** Holds nothing that the bot can read, such as a link or a placeholder of WeChat. */
@@ -180,8 +181,13 @@ public sealed interface GeneralCommand extends Command {
             return new Feature(asked.command() + ending, Trigger.LEARNED, asked.subject(), words, asked.context(), "");
         }
 
-        /** Returns whether it takes words that stay with the feature's last message. */
-        public boolean takesNote() {
+        public Feature(String name, Trigger trigger, String words) {
+            this(name, trigger, 0, words, "", "");
+        }
+
+        /** It does if it takes words that stay with the feature's last message. */
+        @Override
+        public boolean addsWords() {
             return name.endsWith(NOTE);
         }
 

@@ -135,9 +135,9 @@ public record LanguageChoice(Situation situation, Message message, Supplier<Engl
 
     /** Words for a mediator or a poll must not become a ticket. */
     private boolean awaitsFreeText() {
-        return situation.questions().stream()
-                .anyMatch(asked -> asked instanceof OpenQuestion.OfFeature feature
-                        && feature.recency() != OpenQuestion.Recency.EARLIER
+        return situation
+                .featureQuestions()
+                .anyMatch(feature -> feature.recency() != OpenQuestion.Recency.EARLIER
                         && FREE_TEXT.contains(feature.question().type()));
     }
 

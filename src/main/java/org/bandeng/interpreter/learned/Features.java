@@ -61,9 +61,7 @@ final class Features {
                 .orElse(null);
         if (question != null) {
             boolean afterWork = situation.isAskedBy("survey") || situation.isAskedBy("follow-up");
-            return question.source() == OpenQuestion.Source.DIALOG && afterWork
-                    ? "finished"
-                    : question.source().name();
+            return question instanceof OpenQuestion.OfDialog && afterWork ? "finished" : source(question);
         }
         if (situation.sender().withStaff()) {
             return "staff";
@@ -249,7 +247,7 @@ final class Features {
 
     /** Returns the hashes of the part's relation to a question. */
     int[] ofTarget(Part part, OpenQuestion question) {
-        List<String> facts = new ArrayList<>(List.of(question.source().name(), question.source() + question.type()));
+        List<String> facts = new ArrayList<>(List.of(source(question), source(question) + question.type()));
         if (question instanceof OpenQuestion.OfDialog asked) {
             facts.addAll(List.of(fit(part, asked), fit(part, asked) + asked.type()));
         } else if (question instanceof OpenQuestion.OfFeature asked) {
@@ -330,5 +328,11 @@ final class Features {
             bucket++;
         }
         return bucket;
+    }
+
+    private static String source(OpenQuestion question) {
+        return question instanceof OpenQuestion.OfDialog
+                ? "DIALOG"
+                : question instanceof OpenQuestion.OfFeature ? "FEATURE" : "CONFIRMATION";
     }
 }

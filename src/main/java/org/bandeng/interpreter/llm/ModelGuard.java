@@ -8,7 +8,6 @@ import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Step;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Message;
-import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -35,9 +34,7 @@ public final class ModelGuard {
 
     /** The same for a decision. Its question about danger must not wait for a model's answer. */
     public static boolean withholds(Situation situation, Decision decision) {
-        return withholds(situation, decision.commands())
-                || (decision instanceof Decision.Confirm confirm
-                        && confirm.question().kind() == Confirmation.Kind.DANGER);
+        return withholds(situation, decision.commands()) || decision.asks(Confirmation.Kind.DANGER);
     }
 
     /** Returns whether the words of an earlier message stay on the server, as they would if they were sent now. */
@@ -80,9 +77,8 @@ public final class ModelGuard {
                 || situation.sender().withStaff()
                 || situation.askingScript().filter(ModelGuard::isSensitive).isPresent()
                 || hasConfidentialDialog(situation.dialog(), situation.scripts())
-                || situation.questions().stream()
-                        .anyMatch(question -> question instanceof OpenQuestion.OfFeature asked
-                                && asked.question().takesText());
+                || situation.featureQuestions().anyMatch(asked -> asked.question()
+                        .takesText());
     }
 
     private static String scriptOf(Command command) {

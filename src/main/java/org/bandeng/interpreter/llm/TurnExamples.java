@@ -162,7 +162,7 @@ final class TurnExamples {
     private static String kindOf(Situation situation) {
         return situation.questions().stream()
                 .findFirst()
-                .map(asked -> asked.source() == OpenQuestion.Source.CONFIRMATION ? "confirmation" : asked.type())
+                .map(asked -> asked instanceof OpenQuestion.OfConfirmation ? "confirmation" : asked.type())
                 .orElse(situation.reported().isEmpty() ? "" : "ticket");
     }
 

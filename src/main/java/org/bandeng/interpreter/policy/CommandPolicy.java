@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
@@ -23,15 +24,23 @@ import org.bandeng.interpreter.reading.Interpretation;
  */
 public record CommandPolicy(Situation situation, Message message, List<Interpretation> readings) {
 
-    /** A decision, with the rules that have changed it. */
-    public record Result(Decision decision, List<Rule> rules) {}
+    /**
+     * A decision, with what the rules have found out about it.
+     *
+     * @param rules those that have changed it
+     * @param story the number of the ticket whose text gets the whole message; empty if there is none
+     * @param mayBeOtherMatter whether the words stay with their subject, and 另一件事 or a click of staff can register them apart
+     */
+    public record Result(Decision decision, List<Rule> rules, String story, boolean mayBeOtherMatter) {}
 
     /** Returns the decisions to try in order. Each but the last has a handler that may find that it does not apply. */
     public List<Result> decideInOrder() {
+        Turn start = Turn.of(situation, message, readings);
         List<Result> results = new ArrayList<>();
-        Turn turn = run(Turn.of(situation, message, readings), results);
+        BiConsumer<Decision, List<Rule>> add = (decision, rules) -> results.add(result(start, decision, rules));
+        Turn turn = run(start, add);
         while (turn.decision().mayDecline() && turn.readings().best().isPresent()) {
-            turn = run(turn.next(), results);
+            turn = run(turn.next(), add);
         }
         // The subject knows the answer to a question better than any guess at another feature.
         results.sort(Comparator.comparing(result ->
@@ -41,10 +50,11 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
 
     /** Decides about the best reading, without what is attempted before. */
     public Decision decide() {
-        return run(Turn.of(situation, message, readings), new ArrayList<>()).decision();
+        return run(Turn.of(situation, message, readings), (decision, rules) -> {})
+                .decision();
     }
 
-    private static Turn run(Turn start, List<Result> results) {
+    private static Turn run(Turn start, BiConsumer<Decision, List<Rule>> results) {
         List<Rule> acted = new ArrayList<>();
         Map<Decision, Rule> attempted = new HashMap<>();
         Turn turn = start;
@@ -56,21 +66,22 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
             next.attempts().forEach(attempt -> attempted.putIfAbsent(attempt, rule));
             turn = next;
         }
-        turn.attempts()
-                .forEach(attempt -> results.add(new Result(
-                        attempt,
-                        Stream.concat(acted.stream(), Stream.ofNullable(attempted.get(attempt)))
-                                .toList())));
-        results.add(new Result(turn.decision(), acted));
+        for (Decision attempt : turn.attempts()) {
+            results.accept(
+                    attempt,
+                    Stream.concat(acted.stream(), Stream.ofNullable(attempted.get(attempt)))
+                            .toList());
+        }
+        results.accept(turn.decision(), acted);
         return turn;
     }
 
-    /** Returns whether the message might be a matter of its own, although a decision leaves it with its subject. */
-    public boolean mayBeOtherMatter(Decision decision) {
-        Turn turn = Rule.NAMED_TICKET.applyTo(Turn.of(situation, message, readings));
-        return !Interpretation.isSettledBy(turn.readings().all())
-                && turn.subject() != null
-                && new OtherMatterHint(turn.withDecision(decision)).mayBeOther();
+    private static Result result(Turn start, Decision decision, List<Rule> rules) {
+        Optional<KnownTicket> story =
+                start.withDecision(decision).as(StoryRule::new).ticket();
+        boolean mayBeOther = decision.keepsWords()
+                && new OtherMatterHint(Rule.NAMED_TICKET.applyTo(start).withDecision(decision)).mayBeOther();
+        return new Result(decision, rules, story.map(KnownTicket::number).orElse(""), mayBeOther);
     }
 
     /** Returns whether the message is likely enough to be another matter to spend a story's one hint on it. */
@@ -90,20 +101,17 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
 
     /** Returns the advice of the rows of the office's list for today that a decision's message has newly named. */
     public static List<String> advice(Situation situation, Message message, Decision decision) {
-        return new TodayRule(new Turn(
+        Clause said = Clause.of(situation, message);
+        return new Turn(
                         situation,
-                        Clause.of(situation, message),
+                        said,
                         new SubjectStack(List.of()),
                         new Readings(List.of()),
                         true,
                         false,
                         List.of(),
-                        decision))
+                        decision)
+                .as(TodayRule::new)
                 .advice();
-    }
-
-    /** Returns the ticket whose text gets the whole message, because a decision leaves it in that ticket's story. */
-    public Optional<KnownTicket> storyOf(Decision decision) {
-        return new StoryRule(Turn.of(situation, message, readings).withDecision(decision)).ticket();
     }
 }

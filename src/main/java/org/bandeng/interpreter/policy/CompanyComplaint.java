@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
+import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.Problems;
@@ -14,15 +15,14 @@ import org.bandeng.interpreter.command.DialogCommand;
  * Gives an express complaint about the property company its own ticket beside the fault. On the fault's ticket, it would reach only
  * that company's repairer.
  */
-record CompanyComplaint(Turn turn) {
+record CompanyComplaint(Turn turn, Situation situation, Clause said, Decision decision) {
 
     private static final String SCRIPT = "property-mgmt";
 
     Decision apply() {
-        return turn.decision()
-                .map(command -> command instanceof DialogCommand.Start start
-                                && start.requests().size() == 1
-                        ? turn.situation()
+        return decision.map(command ->
+                command instanceof DialogCommand.Start start && start.requests().size() == 1
+                        ? situation
                                 .scripts()
                                 .named(SCRIPT)
                                 .flatMap(company -> separated(start, company))
@@ -34,8 +34,8 @@ record CompanyComplaint(Turn turn) {
     private Optional<DialogCommand.Start> separated(DialogCommand.Start start, Script company) {
         Input.Words request = start.request();
         // A report that came in pieces has more words than the message.
-        Clause requested = turn.said().read(request);
-        Clause all = requested.contains(turn.said().text()) ? requested : turn.said();
+        Clause requested = said.read(request);
+        Clause all = requested.contains(said.text()) ? requested : said;
         boolean readAsComplaint = start.script().equals(SCRIPT);
         if (!(readAsComplaint
                         ? beginsWithFault(all)

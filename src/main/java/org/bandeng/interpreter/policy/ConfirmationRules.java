@@ -8,7 +8,9 @@ import java.util.stream.Stream;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Confirmation.Kind;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Verdict;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -16,7 +18,7 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 
 /** The rules that ask before a guess ends or reopens something, or acts on the wrong ticket. */
-record ConfirmationRules(Turn turn) {
+record ConfirmationRules(Turn turn, Situation situation, Clause said, Decision decision) {
 
     /** Two tickets whose probabilities lie closer than this need a question. */
     private static final double TARGET_MARGIN = 0.2;
@@ -30,13 +32,13 @@ record ConfirmationRules(Turn turn) {
             Set.of("resolve", "explain", "decline", "hand-over", "wait-resident", "wait-parts", "wait-office");
 
     Decision confirm() {
-        List<Command> read = turn.decision().commands();
+        List<Command> read = decision.commands();
         if (turn.isExact()) {
             return read.get(0) instanceof GeneralCommand.AskAgain again
                     ? askAgain(List.of(), again)
                     : isAmbiguous() && read.get(0) instanceof FollowUpCommand.Withdraw
                             ? confirmEnd(List.of(), read)
-                            : turn.decision();
+                            : decision;
         }
         List<Command> commands = read.stream()
                 .filter(command -> read.stream().noneMatch(other -> outdates(other, command)))
@@ -94,8 +96,8 @@ record ConfirmationRules(Turn turn) {
 
     private Optional<Confirmation> questionFor(Command command) {
         if (command instanceof DialogCommand.Cancel cancel
-                && turn.situation().isTakingReport()
-                && !turn.situation().isAskedBy("not-understood")) {
+                && situation.isTakingReport()
+                && !situation.isAskedBy("not-understood")) {
             return Optional.of(
                     Confirmation.of(Kind.ABANDON, List.of(), cancel.words().text()));
         }
@@ -132,7 +134,6 @@ record ConfirmationRules(Turn turn) {
     }
 
     Decision whichTicket() {
-        Decision decision = turn.decision();
         Command only = decision.only();
         if (!(decision instanceof Decision.Execute)
                 || only == null
@@ -144,7 +145,7 @@ record ConfirmationRules(Turn turn) {
         }
         if (only instanceof FollowUpCommand.AskAbout asked
                 && asked.reply().equals("registered")
-                && turn.situation().ownOpenTickets().size() > 1) {
+                && situation.ownOpenTickets().size() > 1) {
             return Decision.of(new GeneralCommand.ListTickets(asked.words()));
         }
         if (rivals(only).size() < 2) {
@@ -171,7 +172,7 @@ record ConfirmationRules(Turn turn) {
                         FollowUpCommand.NotFixed.class,
                         FollowUpCommand.Relocate.class,
                         FollowUpCommand.Rate.class);
-        return matters ? clarify(about) : turn.decision();
+        return matters ? clarify(about) : decision;
     }
 
     private Decision clarify(FollowUpCommand command) {
@@ -186,16 +187,16 @@ record ConfirmationRules(Turn turn) {
 
     /** A resident who has not seen the work, or its result, must not reopen the ticket by accident. */
     Decision reopening() {
-        return turn.decision().map(command -> {
+        return decision.map(command -> {
             if (command instanceof FollowUpCommand.NotFixed doubt
                     && !doubt.sure()
                     && isResultOnItsWay(doubt.ticket())) {
                 return new FollowUpCommand.ShowStatus(doubt.ticket(), doubt.words());
             }
             return command instanceof DialogCommand.Answer
-                            && turn.situation().isAskedToReopen()
-                            && new Verdict(turn.said()).isHalfYes()
-                    ? new DialogCommand.RepeatQuestion(turn.said().words())
+                            && situation.isAskedToReopen()
+                            && new Verdict(said).isHalfYes()
+                    ? new DialogCommand.RepeatQuestion(said.words())
                     : command;
         });
     }

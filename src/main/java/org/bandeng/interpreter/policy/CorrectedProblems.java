@@ -20,10 +20,6 @@ import org.bandeng.interpreter.command.GeneralCommand;
 /** Tells a problem that takes the place of a ticket's from one that was mentioned beside it and still needs a ticket. */
 record CorrectedProblems(Turn turn, Situation situation, Clause said, Decision decision) {
 
-    CorrectedProblems(Turn turn) {
-        this(turn, turn.situation(), turn.said(), turn.decision());
-    }
-
     Decision apply() {
         if ((turn.isAsked() && !situation.isAskedBy("follow-up")) || decision.has(FollowUpCommand.Merge.class)) {
 

@@ -102,6 +102,14 @@ public sealed interface Decision {
         return flatMap(command -> Stream.of(change.apply(command)));
     }
 
+    default Decision withFirst(Command first) {
+        return withCommands(Stream.concat(Stream.of(first), commands().stream()).toList());
+    }
+
+    default Decision withLast(Command last) {
+        return withCommands(Stream.concat(commands().stream(), Stream.of(last)).toList());
+    }
+
     /** Replaces the commands that run at once, and keeps a confirmation. Without new ones, the question which ticket is meant stays. */
     default Decision withCommands(List<Command> commands) {
         if (this instanceof Confirm confirm) {

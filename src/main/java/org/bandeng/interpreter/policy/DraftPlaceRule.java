@@ -9,6 +9,7 @@ import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.OpenQuestion;
+import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.PlaceChange;
 import org.bandeng.interpreter.command.Command;
@@ -17,16 +18,12 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.reading.PlaceAnswer;
 
 /** Takes a place for the report that is not registered yet. Its reply shows the place, so it needs no question. */
-record DraftPlaceRule(Turn turn, Clause said, Decision decision) {
-
-    DraftPlaceRule(Turn turn) {
-        this(turn, turn.said(), turn.decision());
-    }
+record DraftPlaceRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
     Decision apply() {
-        return turn.situation()
+        return situation
                 .dialogQuestion()
-                .filter(asked -> turn.situation().hasDraft()
+                .filter(asked -> situation.hasDraft()
                         && PlaceRule.mayApply(turn)
                         && !asked.vague()
                         && !decision.any(this::isAboutAnotherMatter))
@@ -55,7 +52,7 @@ record DraftPlaceRule(Turn turn, Clause said, Decision decision) {
                                                         asked)
                                                 .filter(PlaceChange::alone)
                                                 .isPresent()))
-                ? Optional.of(PlaceAnswer.of(turn.situation(), turn.message(), said.words()))
+                ? Optional.of(PlaceAnswer.of(situation, turn.message(), said.words()))
                 : Optional.empty();
     }
 
@@ -74,10 +71,10 @@ record DraftPlaceRule(Turn turn, Clause said, Decision decision) {
     }
 
     private Optional<Answer> answeredPlace() {
-        DialogFrame top = turn.situation().dialog().top();
+        DialogFrame top = situation.dialog().top();
         return top == null
                 ? Optional.empty()
-                : turn.situation().scripts().of(top).stream()
+                : situation.scripts().of(top).stream()
                         .flatMap(Script::questions)
                         .filter(question -> question.kind() instanceof PlaceSlot)
                         .flatMap(question -> Stream.ofNullable(top.answers().get(question.slot())))

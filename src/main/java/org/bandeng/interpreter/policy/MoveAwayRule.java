@@ -7,17 +7,15 @@ import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 
 /** Asks somebody who seems to have left the community whether that is so. Other matters in their message take their course. */
 record MoveAwayRule(Turn turn, Situation situation, Clause said, Decision decision) {
-
-    MoveAwayRule(Turn turn) {
-        this(turn, turn.situation(), turn.said(), turn.decision());
-    }
 
     Turn apply() {
         // A resident can answer only one question, so one about danger or a ticket stays.
@@ -45,13 +43,16 @@ record MoveAwayRule(Turn turn, Situation situation, Clause said, Decision decisi
                         .anyMatch(answer -> answer.question().continuous());
     }
 
+    private boolean hasSeveralParts() {
+        return turn.readings().best().filter(best -> best.labels().size() > 1).isPresent();
+    }
+
     /** Words that may say more, but have no command of their own, reach a person. */
     private List<Command> otherMatters() {
-        boolean several =
-                turn.readings().best().filter(best -> best.labels().size() > 1).isPresent();
+
         boolean saysMore = said.isQuestion() || said.statesFault() || !said.isChat();
         List<Command> kept = decision.commands().stream()
-                .filter(command -> isPersonal(command) || ((several || saysMore) && !isAboutMove(command)))
+                .filter(command -> isPersonal(command) || ((hasSeveralParts() || saysMore) && !isAboutMove(command)))
                 .toList();
         return kept.isEmpty() && (saysMore || !said.parts().stream().allMatch(MoveAwayRule::onlyTakesLeave))
                 ? List.of(new GeneralCommand.PassOn("move-away-passed-on"))

@@ -12,6 +12,7 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.reading.Interpretation;
 import org.jspecify.annotations.Nullable;
 
 /** Tells whether words that have stayed with their subject might be a matter of their own, so that 另一件事 is offered. */
@@ -28,6 +29,9 @@ record OtherMatterHint(Turn turn, Clause said, @Nullable Subject subject) {
 
     /** Returns whether words that were only added to the subject might be a matter of their own. */
     boolean mayBeOther() {
+        if (subject == null || Interpretation.isSettledBy(turn.readings().all())) {
+            return false;
+        }
         String script =
                 subject instanceof Subject.OfTicket about ? about.ticket().script() : "";
         Optional<Script> problem = said.problem().map(Clause.Problem::script);

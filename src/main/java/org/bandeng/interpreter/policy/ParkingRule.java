@@ -26,10 +26,6 @@ record ParkingRule(Turn turn, Situation situation, Clause said, Decision decisio
 
     private static final Set<String> SCRIPTS = Set.of("parking", "ev-charging");
 
-    ParkingRule(Turn turn) {
-        this(turn, turn.situation(), turn.said(), turn.decision());
-    }
-
     Decision apply() {
         if (decision.has(EmergencyCommand.RaiseAlarm.class)) {
             return decision;

@@ -39,10 +39,6 @@ record PlaceRule(Turn turn, Situation situation, Clause said, Decision decision)
 
     private record Move(KnownTicket ticket, PlaceChange change) {}
 
-    PlaceRule(Turn turn) {
-        this(turn, turn.situation(), turn.said(), turn.decision());
-    }
-
     static boolean mayApply(Turn turn) {
         return !turn.situation().isAskedBy("emergency")
                 && !turn.decision().asks(Kind.DANGER, Kind.STILL_DANGER)

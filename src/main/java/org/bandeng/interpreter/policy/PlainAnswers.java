@@ -4,40 +4,39 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.OptionReader;
+import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.TopicAnswer;
+import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.notification.ChatQuestion;
 
 /** No guess casts a vote, records consent, declines or publishes. Words that are no plain answer become a note on their topic. */
-record PlainAnswers(Turn turn) {
+record PlainAnswers(Turn turn, Situation situation, Clause said, Decision decision) {
 
     Decision apply() {
-        return turn.decision()
-                .flatMap(command -> command instanceof GeneralCommand.AnswerFeature answer
-                                && answer.question().isAboutTopic()
-                        ? checked(answer)
-                        : Stream.of(command));
+        return decision.flatMap(command -> command instanceof GeneralCommand.AnswerFeature answer
+                        && answer.question().isAboutTopic()
+                ? checked(answer)
+                : Stream.of(command));
     }
 
     private Stream<Command> checked(GeneralCommand.AnswerFeature answer) {
         ChatQuestion asked = answer.question();
-        String text = turn.said().text();
+        String text = said.text();
         if (turn.isExact() && (asked.takesText() || asksAgain(answer))) {
             return Stream.of(answer);
         }
-        boolean besideReport = turn.startsReport() && turn.said().announcesMatter() && !asked.isAboutMediation();
+        boolean besideReport = turn.startsReport() && said.announcesMatter() && !asked.isAboutMediation();
         Optional<Command> plain = openQuestion(asked).flatMap(open -> new TopicAnswer(new OptionReader(open), text)
                 .plain()
                 // The report after a vote is not its reason.
                 .map(match -> besideReport ? new OptionReader.Match(match.value(), "") : match)
                 .map(match -> GeneralCommand.AnswerFeature.of(open, match, text)));
-        if (plain.isPresent() || !new TopicEvidence(turn, turn.said(), asked).isOtherProblem()) {
+        if (plain.isPresent() || !new TopicEvidence(turn, said, asked).isOtherProblem()) {
             return Stream.of(plain.orElse(GeneralCommand.Feature.about(asked, GeneralCommand.Feature.NOTE, text)));
         }
-        return turn.startsReport()
-                ? Stream.empty()
-                : Stream.of(turn.reports().report(turn.said().words()));
+        return turn.startsReport() ? Stream.empty() : Stream.of(turn.reports().report(said.words()));
     }
 
     /** A mediation's commands are strict: they ask again after a yes in other words. */
@@ -47,8 +46,8 @@ record PlainAnswers(Turn turn) {
     }
 
     private Optional<OpenQuestion.OfFeature> openQuestion(ChatQuestion asked) {
-        return turn.situation().questions().stream()
-                .flatMap(open -> open instanceof OpenQuestion.OfFeature of ? Stream.of(of) : Stream.empty())
+        return situation
+                .featureQuestions()
                 .filter(open -> open.question().equals(asked))
                 .findFirst();
     }

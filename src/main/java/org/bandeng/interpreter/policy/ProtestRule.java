@@ -30,10 +30,6 @@ record ProtestRule(Turn turn, Situation situation, Clause said, Decision decisio
         FollowUpCommand.SameProblem.class
     };
 
-    ProtestRule(Turn turn) {
-        this(turn, turn.situation(), turn.said(), turn.decision());
-    }
-
     /** 明天不行 after a repairer's proposal is about that visit. */
     Decision apply() {
         List<KnownTicket> named = PriorityChange.tickets(turn);

@@ -3,7 +3,6 @@ package org.bandeng.interpreter.policy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Thresholds;
@@ -43,13 +42,11 @@ record ReadingRules(Turn turn, Readings readings) {
 
     /** A feature that waits for free text gets it before any guess, because it may be confidential. */
     Readings withAwaitedText() {
-        List<Interpretation> awaited = turn.situation().questions().stream()
-                .flatMap(question -> question instanceof OpenQuestion.OfFeature asked
-                                && asked.question().takesText()
-                                && asked.recency() != OpenQuestion.Recency.EARLIER
-                        ? Stream.of(Interpretation.exact(GeneralCommand.AnswerFeature.inWords(
-                                asked, turn.said().text())))
-                        : Stream.empty())
+        List<Interpretation> awaited = turn.situation()
+                .featureQuestions()
+                .filter(asked -> asked.question().takesText() && asked.recency() != OpenQuestion.Recency.EARLIER)
+                .map(asked -> Interpretation.exact(
+                        GeneralCommand.AnswerFeature.inWords(asked, turn.said().text())))
                 .toList();
         if (!turn.first() || awaited.isEmpty() || !turn.message().alarm().isEmpty()) {
             return readings;

@@ -64,10 +64,9 @@ record Readings(List<Interpretation> all) {
     }
 
     double probabilityOf(Predicate<Command> wanted) {
-        return counted().all.stream()
-                .filter(reading -> reading.commands().stream().anyMatch(wanted))
-                .mapToDouble(Interpretation::probability)
-                .sum();
+        return counted()
+                .where(reading -> reading.commands().stream().anyMatch(wanted))
+                .total();
     }
 
     double probabilityOf(Verb verb) {

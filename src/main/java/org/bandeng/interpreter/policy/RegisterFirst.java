@@ -11,14 +11,10 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 
 /** Settles the place of each report that need not wait for one, so that its script skips the question. */
-record RegisterFirst(Turn turn, Situation situation, Clause said) {
-
-    RegisterFirst(Turn turn) {
-        this(turn, turn.situation(), turn.said());
-    }
+record RegisterFirst(Turn turn, Situation situation, Clause said, Decision decision) {
 
     Decision apply() {
-        return turn.decision().map(this::settled);
+        return decision.map(this::settled);
     }
 
     private Command settled(Command command) {

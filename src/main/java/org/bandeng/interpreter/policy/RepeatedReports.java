@@ -21,21 +21,15 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 
 /** Takes a report for the sender's open ticket of the same category and place, unless the things differ. */
-record RepeatedReports(Turn turn, Situation situation, Clause said) {
-
-    RepeatedReports(Turn turn) {
-        this(turn, turn.situation(), turn.said());
-    }
+record RepeatedReports(Turn turn, Situation situation, Clause said, Decision decision) {
 
     Decision apply() {
         return sentTwice()
                 .map(ticket -> Decision.of(new FollowUpCommand.Urge(ticket, said.words())))
-                .orElseGet(() -> turn.decision()
-                        .flatMap(command -> command instanceof DialogCommand.Start start && !turn.isChosen()
-                                ? withoutRepeats(start)
-                                : command instanceof DialogCommand.Answer answer
-                                        ? afterAnswer(answer)
-                                        : Stream.of(command)));
+                .orElseGet(() -> decision.flatMap(command -> command instanceof DialogCommand.Start start
+                                && !turn.isChosen()
+                        ? withoutRepeats(start)
+                        : command instanceof DialogCommand.Answer answer ? afterAnswer(answer) : Stream.of(command)));
     }
 
     /** Without a place, the same words on another day may be about another building. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Clause.Problem;
@@ -19,11 +20,7 @@ import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 
 /** Gives a part of a message its own ticket if it names its own problem, and only then. The other parts stay with a report. */
-record ReportParts(Turn turn, Clause said, Decision decision) {
-
-    ReportParts(Turn turn) {
-        this(turn, turn.said(), turn.decision());
-    }
+record ReportParts(Turn turn, Situation situation, Clause said, Decision decision) {
 
     Decision apply() {
         DialogCommand.Start start = decision.each(DialogCommand.Start.class)
@@ -39,7 +36,7 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
         List<Command> commands = new ArrayList<>(decision.commands());
         commands.removeIf(command -> framing(command).isPresent());
         commands.set(commands.indexOf(start), counted(start, framing, commands.size() == 1));
-        if (turn.situation().dialog().top() == null
+        if (situation.dialog().top() == null
                 && said.isChat()
                 && framing.stream().anyMatch(words -> said.read(words).isAnger())) {
             commands.add(0, new GeneralCommand.Inform("apology"));
@@ -197,7 +194,7 @@ record ReportParts(Turn turn, Clause said, Decision decision) {
 
     /** A category that people mention in passing counts only if a clause names a problem of it. */
     private Input.Words categorized(Input.Words request) {
-        if (!turn.situation().isScript(request.script(), script -> script.head().inPassing())
+        if (!situation.isScript(request.script(), script -> script.head().inPassing())
                 || said.read(request).parts().size() < 2
                 || new Sentences(said.read(request)).opening().isPresent()) {
             return request;

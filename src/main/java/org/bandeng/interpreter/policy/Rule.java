@@ -18,18 +18,18 @@ public enum Rule implements Coded {
     OUTAGE_OFFER(Scope.ALL, turn -> new ReadingRules(turn).withOutageOffer()),
     MAYBE_REPORT(Scope.LEARNED, turn -> new ReadingRules(turn).asReport()),
 
-    ALARM(Scope.ALL, DangerRules::new, DangerRules::alarm),
+    ALARM(Scope.ALL, turn -> deciding(turn, new DangerRules(turn).alarm())),
     PLAIN_ANSWER(Scope.ALL, PlainAnswers::new, PlainAnswers::apply),
-    THRESHOLD(Scope.GUESS, ThresholdRule::new, ThresholdRule::apply),
-    STATED_RATING(Scope.GUESS, StatedRating::new, StatedRating::apply),
-    CLERKS_ANSWER(Scope.ALL, ClerksAnswer::new, ClerksAnswer::apply),
+    THRESHOLD(Scope.GUESS, turn -> deciding(turn, new ThresholdRule(turn).apply())),
+    STATED_RATING(Scope.GUESS, RatingRules::new, RatingRules::stated),
+    CLERKS_ANSWER(Scope.ALL, RatingRules::new, RatingRules::clerksAnswer),
     CONFIRMATION(Scope.ALL, ConfirmationRules::new, ConfirmationRules::confirm),
     WHICH_TICKET(Scope.ALL, ConfirmationRules::new, ConfirmationRules::whichTicket),
     MERGE(Scope.GUESSED_MATTER, SeveralTickets::new, SeveralTickets::merge),
     OTHER_PROBLEM(Scope.LEARNED_MATTER, CorrectedProblems::new, CorrectedProblems::apply),
     REPORT_PARTS(Scope.LEARNED_MATTER, ReportParts::new, ReportParts::apply),
     COMPANY_COMPLAINT(Scope.GUESSED_MATTER, CompanyComplaint::new, CompanyComplaint::apply),
-    MAYBE_TODAY(Scope.LEARNED, ReadingRules::new, ReadingRules::forToday),
+    MAYBE_TODAY(Scope.LEARNED, turn -> deciding(turn, new ReadingRules(turn).forToday())),
     REPEATED_REPORT(Scope.MATTER, RepeatedReports::new, RepeatedReports::apply),
     POLITE_WORDS(Scope.LEARNED_MATTER, ToneRules::new, ToneRules::politeness),
     ALL_TICKETS(Scope.MATTER, SeveralTickets::new, SeveralTickets::forAll),
@@ -42,23 +42,26 @@ public enum Rule implements Coded {
     QUESTIONS(Scope.WORDS, turn -> turn.withDecision(QuestionRule.apply(turn))),
     UNKNOWN_TICKET(Scope.GUESSED_MATTER, WordingRules::new, WordingRules::unknownTicket),
     SHARPENED_ENQUIRY(Scope.LEARNED, WordingRules::new, WordingRules::sharpenedEnquiry),
-    SUBJECT(Scope.GUESS, turn -> new SubjectRule(turn).apply()),
+    SUBJECT(Scope.GUESS, turn -> turn.as(SubjectRule::new).apply()),
     OPENING_WORDS(Scope.LEARNED, WordingRules::new, WordingRules::opening),
-    DANGER_QUESTION(Scope.WORDS, DangerRules::new, DangerRules::question),
+    DANGER_QUESTION(Scope.WORDS, turn -> deciding(turn, new DangerRules(turn).question())),
     REOPENING(Scope.ALL, ConfirmationRules::new, ConfirmationRules::reopening),
     DRAFT_PLACE(Scope.GUESS, DraftPlaceRule::new, DraftPlaceRule::apply),
     TICKET_PLACE(Scope.GUESS, PlaceRule::new, PlaceRule::apply),
-    REPORT_PLACE(Scope.ALL, ReportPlaceRule::new, ReportPlaceRule::apply),
-    PHONE(Scope.ALL, PhoneRule::new, PhoneRule::apply),
+    REPORT_PLACE(Scope.ALL, turn -> deciding(turn, new ReportPlaceRule(turn).apply())),
+    PHONE(Scope.ALL, turn -> deciding(turn, new PhoneRule(turn).apply())),
     PROTEST(Scope.WORDS, ProtestRule::new, ProtestRule::apply),
     TODAY(Scope.ALL, TodayRule::new, TodayRule::apply),
     PARKING(Scope.ALL, ParkingRule::new, ParkingRule::apply),
     STORY(Scope.GUESSED_MATTER, StoryRule::new, StoryRule::apply),
     REGISTER_FIRST(Scope.ALL, RegisterFirst::new, RegisterFirst::apply),
     OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
-    UNKNOWN_WORDS(Scope.ALL, turn -> turn.withDecision(new UnknownWords(turn).apply())),
-    UNSURE_WORDS(Scope.GUESSED_MATTER, turn -> turn.withDecision(new UnsureWords(turn).apply())),
-    MOVE_AWAY(Scope.GUESS, turn -> new MoveAwayRule(turn).apply()),
+    UNKNOWN_WORDS(
+            Scope.ALL, turn -> turn.withDecision(turn.as(UnknownWords::new).apply())),
+    UNSURE_WORDS(
+            Scope.GUESSED_MATTER,
+            turn -> turn.withDecision(turn.as(UnsureWords::new).apply())),
+    MOVE_AWAY(Scope.GUESS, turn -> turn.as(MoveAwayRule::new).apply()),
     ALARM_GUARD(Scope.ALL, AlarmGuard::apply);
 
     /** What a rule applies to. Only a rule for everything touches a decision that raises an alarm. */
@@ -99,8 +102,16 @@ public enum Rule implements Coded {
         this.change = change;
     }
 
-    <T> Rule(Scope scope, Function<Turn, T> rules, Function<T, Decision> rule) {
-        this(scope, turn -> turn.deciding(rule.apply(rules.apply(turn))));
+    <T> Rule(Scope scope, Turn.View<T> rules, Function<T, Decision> rule) {
+        this(scope, turn -> deciding(turn, rule.apply(turn.as(rules))));
+    }
+
+    /** A rule may find a danger or a telephone number in words that their subject was to get, so the subject is asked again. */
+    private static Turn deciding(Turn turn, Decision changed) {
+        Turn next = turn.withDecision(changed);
+        return turn.attempts().isEmpty() || changed.equals(turn.decision())
+                ? next
+                : next.withAttempts(next.as(SubjectRule::new).attempts());
     }
 
     Turn applyTo(Turn turn) {

@@ -21,10 +21,6 @@ import org.bandeng.interpreter.command.GeneralCommand;
 /** The rules for what a resident says about the tickets of one conversation together: that they are one matter, or that all are meant. */
 record SeveralTickets(Turn turn, Situation situation, Clause said, Decision decision) {
 
-    SeveralTickets(Turn turn) {
-        this(turn, turn.situation(), turn.said(), turn.decision());
-    }
-
     /** Merges two tickets that the words, or a sure guess, call one matter. */
     Decision merge() {
         boolean stated = said.has(Cue.ONE_MATTER);

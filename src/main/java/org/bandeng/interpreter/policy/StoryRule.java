@@ -3,8 +3,8 @@ package org.bandeng.interpreter.policy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Sentences;
@@ -16,7 +16,7 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 
 /** Keeps a story whole: a report has all the words of its messages, and each piece votes for its category. */
-record StoryRule(Turn turn, Clause said, Decision decision) {
+record StoryRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
     /** By themselves, these are the sender's own business, which the repairer need not read. */
     private static final Class<?>[] PERSONAL = {
@@ -27,19 +27,12 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
         GeneralCommand.Inform.class
     };
 
-    StoryRule(Turn turn) {
-        this(turn, turn.said(), turn.decision());
-    }
-
     Decision apply() {
         Decision whole =
                 decision.commands().stream().filter(StoryRule::takesWords).count() == 1
                         ? decision.map(this::withAllWords)
                         : decision;
-        return ticket().flatMap(this::otherCategory)
-                .map(replace -> whole.withCommands(Stream.concat(whole.commands().stream(), Stream.of(replace))
-                        .toList()))
-                .orElse(whole);
+        return ticket().flatMap(this::otherCategory).map(whole::withLast).orElse(whole);
     }
 
     /** Returns the ticket whose story the whole message goes on with. Once somebody has accepted it, its text stays as they have read it. */
@@ -89,15 +82,15 @@ record StoryRule(Turn turn, Clause said, Decision decision) {
             return Optional.empty();
         }
         List<String> pieces = new ArrayList<>(List.of(ticket.words()));
-        pieces.addAll(turn.situation().storyOf(ticket));
+        pieces.addAll(situation.storyOf(ticket));
         boolean voted = turn.reports().category(pieces).equals(ticket.script())
                 && (said.isReport() || !said.isShort())
                 && !said.read(ticket.words()).isTaught();
         pieces.add(said.text());
-        boolean grievance = ticket.isEnquiry(turn.situation().scripts()) && isReport(pieces);
+        boolean grievance = ticket.isEnquiry(situation.scripts()) && isReport(pieces);
         return Optional.of(turn.reports().category(pieces))
                 .filter(category -> (voted || grievance) && !category.equals(ticket.script()))
-                .flatMap(turn.situation().scripts()::named)
+                .flatMap(situation.scripts()::named)
                 .filter(script -> !script.answersQuestions() && (script.isConcrete() || grievance))
                 .filter(script -> !said.isShort() || said.statesFault() || said.namesThing(script))
                 .map(script -> new CorrectionCommand.ReplaceCategory(ticket, script.name(), script.title()));

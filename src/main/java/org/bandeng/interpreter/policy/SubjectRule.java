@@ -22,60 +22,51 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.reading.PlaceAnswer;
 import org.bandeng.notification.ChatQuestion;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Leaves words with their {@link Subject}, whatever they were read as, unless there is evidence of another matter. A question is
  * answered if the subject or the office knows the answer, and the rest becomes a note.
  */
-record SubjectRule(
-        Turn turn,
-        Situation situation,
-        Clause said,
-        @Nullable Subject subject) {
-
-    SubjectRule(Turn turn) {
-        this(turn, turn.situation(), turn.said(), turn.subject());
-    }
+record SubjectRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
     Turn apply() {
         Turn noted = turn.withDecision(onTicketOrReport());
-        return noted.attempting(new SubjectRule(noted).attempts());
+        return noted.attempting(noted.as(SubjectRule::new).attempts());
     }
 
     private Decision onTicketOrReport() {
-        Decision guessed = turn.decision();
+        Subject subject = turn.subject();
         // A language model has seen the story, so only its aside is left to this rule.
         if (subject == null || subject instanceof Subject.OfFeature || (turn.isChosen() && !turn.isAside())) {
-            return guessed;
+            return decision;
         }
         // After the question what the matter is, the next words are it.
         if (asksWhatItIs()) {
-            return guessed.only() instanceof FollowUpCommand.Comment && said.isReport()
-                    ? guessed.withCommands(List.of(turn.reports().report(said.words())))
-                    : guessed;
+            return decision.only() instanceof FollowUpCommand.Comment && said.isReport()
+                    ? decision.withCommands(List.of(turn.reports().report(said.words())))
+                    : decision;
         }
         if (takesReportBack()) {
             return new Decision.Confirm(List.of(), Confirmation.of(Confirmation.Kind.ABANDON, List.of(), said.text()));
         }
         TicketEvidence evidence = new TicketEvidence(turn, situation, said, subject);
-        Decision kept = guessed.flatMap(command -> kept(command, evidence));
+        Decision kept = decision.flatMap(command -> kept(command, evidence));
         // One note holds the whole message, so that the ticket has it as it was written.
-        return kept.commands().size() > 1 && !asks(guessed) && !kept.equals(guessed) && kept.all(Command::addsWords)
-                ? guessed.withCommands(List.of(asks(kept) ? question(said.words()) : note(said.words())))
+        return kept.commands().size() > 1 && !asks(decision) && !kept.equals(decision) && kept.all(Command::addsWords)
+                ? decision.withCommands(List.of(asks(kept) ? question(said.words()) : note(said.words())))
                 : kept;
     }
 
     /** Before any answer, a bare 打错了 can only mean the report itself. */
     private boolean takesReportBack() {
-        return subject instanceof Subject.OfReport
+        return turn.subject() instanceof Subject.OfReport
                 && said.onlyAdmitsMistake()
                 && situation.dialog().stack().stream()
                         .allMatch(frame -> frame.answered().isEmpty());
     }
 
     private boolean asksWhatItIs() {
-        return subject instanceof Subject.OfReport report
+        return turn.subject() instanceof Subject.OfReport report
                 && (report.asked().vague()
                         || situation.askingScript().filter(Script::isFallback).isPresent());
     }
@@ -116,7 +107,7 @@ record SubjectRule(
     /** Whether it cannot wait is left to the office's list. */
     private Command note(Input.Words guessed) {
         Input.Words words = guessed.forToday(false);
-        if (subject instanceof Subject.OfReport report) {
+        if (turn.subject() instanceof Subject.OfReport report) {
             boolean answers = report.asked().isForPlace()
                     ? !words.place().places().isEmpty()
                     : report.asked().isForText();
@@ -131,7 +122,7 @@ record SubjectRule(
             return note(words);
         }
         List<AskedQuestion> asked = List.of(new AskedQuestion(words.text(), AskedQuestion.Topic.GENERAL));
-        return subject instanceof Subject.OfReport report
+        return turn.subject() instanceof Subject.OfReport report
                 ? new GeneralCommand.AnswerQuestions(asked, "", report.asked().script())
                 : new GeneralCommand.AnswerQuestions(asked, about().ticket().number(), "");
     }
@@ -141,11 +132,10 @@ record SubjectRule(
         if (turn.takesOffer() || (turn.message().isEnglish() && turn.message().mayTellOfHarm())) {
             return List.of();
         }
-        if (subject instanceof Subject.OfFeature about && about.kind() == Subject.Kind.FEATURE) {
+        if (turn.subject() instanceof Subject.OfFeature about && about.kind() == Subject.Kind.FEATURE) {
             // 要钱吗 is about the subject, and not about what a repair costs.
-            return new FeatureEvidence(turn, said, about).stays(turn.decision())
-                    ? toFeature(
-                            about.question(), said.isQuestion(), turn.decision().all(FeatureEvidence::asks))
+            return new FeatureEvidence(turn, said, about).stays(decision)
+                    ? toFeature(about.question(), said.isQuestion(), decision.all(FeatureEvidence::asks))
                     : List.of();
         }
         return turn.isAsked() || turn.withStaff() || mayBeDanger()
@@ -156,9 +146,7 @@ record SubjectRule(
     private List<Decision> toTopic(ChatQuestion asked) {
         TopicEvidence evidence = new TopicEvidence(turn, said, asked);
         boolean asks = said.isQuestion() && turn.first();
-        return evidence.stays(turn.decision().meant())
-                ? toFeature(asked, asks && evidence.isOnTopic(), asks)
-                : List.of();
+        return evidence.stays(decision.meant()) ? toFeature(asked, asks && evidence.isOnTopic(), asks) : List.of();
     }
 
     private List<Decision> toFeature(ChatQuestion asked, boolean asksFeature, boolean asksOffice) {
@@ -180,17 +168,18 @@ record SubjectRule(
 
     private boolean mayBeDanger() {
         return situation.isInDanger()
-                || turn.decision().has(EmergencyCommand.class)
-                || turn.decision().asks(Confirmation.Kind.DANGER);
+                || decision.has(EmergencyCommand.class)
+                || decision.asks(Confirmation.Kind.DANGER);
     }
 
     /** A party may write weeks later that the money has not come, so a mediation is the subject whenever nothing else is. */
     private Optional<ChatQuestion> topic() {
-        if (subject != null) {
-            return subject instanceof Subject.OfFeature about ? Optional.of(about.question()) : Optional.empty();
+        if (turn.subject() != null) {
+            return turn.subject() instanceof Subject.OfFeature about ? Optional.of(about.question()) : Optional.empty();
         }
-        return situation.questions().stream()
-                .flatMap(open -> open instanceof OpenQuestion.OfFeature of ? Stream.of(of.question()) : Stream.empty())
+        return situation
+                .featureQuestions()
+                .map(OpenQuestion.OfFeature::question)
                 .filter(ChatQuestion::isAboutMediation)
                 .findFirst()
                 .or(this::unansweredTopic);
@@ -208,24 +197,19 @@ record SubjectRule(
 
     /** A topic lasts for weeks, so a question that the office has no answer to may be about one. */
     private List<Decision> toEarlierTopic() {
-        boolean fitsSubject =
-                subject instanceof Subject.OfTicket about ? turn.namesThingOf(said, about.ticket()) : subject != null;
+        boolean fitsSubject = turn.subject() instanceof Subject.OfTicket about
+                ? turn.namesThingOf(said, about.ticket())
+                : turn.subject() != null;
         return said.isQuestion()
                         && !fitsSubject
                         && !said.statesFault()
                         && QuestionReader.namesSomething(said)
-                        && turn.decision() instanceof Decision.Execute
-                        && turn.decision()
-                                .all(command ->
-                                        command.is(TopicEvidence.FITTING_ANY_SUBJECT) || turn.startsReport(command))
+                        && decision instanceof Decision.Execute
+                        && decision.all(
+                                command -> command.is(TopicEvidence.FITTING_ANY_SUBJECT) || turn.startsReport(command))
                         && !QuestionReader.isKnown(said)
                 ? List.of(Decision.of(new GeneralCommand.Feature(
-                        GeneralCommand.Feature.EARLIER_TOPIC,
-                        GeneralCommand.Feature.Trigger.LEARNED,
-                        0,
-                        said.text(),
-                        "",
-                        "")))
+                        GeneralCommand.Feature.EARLIER_TOPIC, GeneralCommand.Feature.Trigger.LEARNED, said.text())))
                 : List.of();
     }
 
@@ -234,6 +218,6 @@ record SubjectRule(
     }
 
     private Subject.OfTicket about() {
-        return (Subject.OfTicket) Objects.requireNonNull(subject);
+        return (Subject.OfTicket) Objects.requireNonNull(turn.subject());
     }
 }

@@ -160,7 +160,7 @@ record ThresholdRule(Turn turn, Readings readings) {
 
         return enquiry
                 || command.is(TAKING_DOWN)
-                || (command instanceof GeneralCommand.Feature feature && feature.takesNote())
+                || (command instanceof GeneralCommand.Feature && command.addsWords())
                 || turn.isChosen()
                 || readings.probabilityOf(each -> alike.contains(each.getClass())) >= needed(command);
     }

@@ -27,10 +27,6 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
     /** Each sentence costs a search of the list. */
     private static final int MAX_SENTENCES = 30;
 
-    TodayRule(Turn turn) {
-        this(turn, turn.situation(), turn.said(), turn.decision());
-    }
-
     Decision apply() {
         if (!turn.hasFreeWords()) {
             // An exact command does to a ticket just what it says.

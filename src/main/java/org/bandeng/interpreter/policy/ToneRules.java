@@ -21,10 +21,6 @@ record ToneRules(Turn turn, Situation situation, Clause said, Decision decision)
     /** A longer complaint says enough for staff to answer it. */
     private static final int LONGEST_GRUMBLE = 23;
 
-    ToneRules(Turn turn) {
-        this(turn, turn.situation(), turn.said(), turn.decision());
-    }
-
     /** Keeps 好的 from urging a ticket or ending a chat with staff, and 谢谢 from setting a score. */
     Decision politeness() {
         if (!(decision instanceof Decision.Confirm)
@@ -79,8 +75,7 @@ record ToneRules(Turn turn, Situation situation, Clause said, Decision decision)
         return said.has(Cue.RETALIATION)
                         && !decision.commands().isEmpty()
                         && decision.all(FollowUpCommand.class::isInstance)
-                ? decision.withCommands(Stream.concat(Stream.of(DISSUASION), decision.commands().stream())
-                        .toList())
+                ? decision.withFirst(DISSUASION)
                 : decision;
     }
 

@@ -49,7 +49,7 @@ record TopicEvidence(Turn turn, Clause said, ChatQuestion asked) {
             return false;
         }
         if (command instanceof GeneralCommand.Feature feature) {
-            return feature.takesNote() || OWN_FEATURES.contains(feature.name()) || !isSure();
+            return feature.addsWords() || OWN_FEATURES.contains(feature.name()) || !isSure();
         }
         if (isOnTopic()) {
             return true;

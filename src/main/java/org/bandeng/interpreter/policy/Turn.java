@@ -63,6 +63,15 @@ record Turn(
                 .reading(new Readings(readings));
     }
 
+    /** The constructor of a rule, which takes the parts of a turn that most rules read. */
+    interface View<T> {
+        T of(Turn turn, Situation situation, Clause said, Decision decision);
+    }
+
+    <T> T as(View<T> rule) {
+        return rule.of(this, situation, said, decision);
+    }
+
     /** Begins with the commands of the first reading, as they are. */
     @SuppressWarnings("ReferenceEquality") // Comparing readings would build their commands.
     Turn reading(Readings chosen) {
@@ -81,14 +90,6 @@ record Turn(
     /** Tries these decisions before all others. */
     Turn attempting(List<Decision> first) {
         return withAttempts(Stream.concat(first.stream(), attempts.stream()).toList());
-    }
-
-    /** A rule may find a danger or a telephone number in words that their subject was to get, so the subject is asked again. */
-    Turn deciding(Decision changed) {
-        Turn next = withDecision(changed);
-        return attempts.isEmpty() || changed.equals(decision)
-                ? next
-                : next.withAttempts(new SubjectRule(next).attempts());
     }
 
     /** Returns the ordinary matter that the words go on with; null if there is none. */

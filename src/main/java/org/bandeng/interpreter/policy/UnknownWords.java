@@ -2,6 +2,7 @@ package org.bandeng.interpreter.policy;
 
 import java.util.stream.Stream;
 import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.QuestionReader;
@@ -13,26 +14,22 @@ import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 
 /** Brings words that fit nothing to a person. They may be a cry for help that no model has recognized. */
-record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision) {
+record UnknownWords(Turn turn, Situation situation, Clause said, Decision decision) {
 
     /** Fewer letters are a slip, or the first piece of a sentence. */
     private static final int FEWEST_LETTERS = 3;
 
-    UnknownWords(Turn turn) {
-        this(turn, turn.said(), turn.readings(), turn.decision());
-    }
-
     Decision apply() {
         boolean foreign = turn.message().isForeign();
         if (decision.has(EmergencyCommand.RaiseAlarm.class)) {
-            return foreign ? with(new GeneralCommand.Inform("alarm-english"), decision.commands().stream()) : decision;
+            return foreign ? decision.withFirst(new GeneralCommand.Inform("alarm-english")) : decision;
         }
         if (turn.message().isEnglish()
                 && turn.message().mayTellOfHarm()
                 && decision.has(GeneralCommand.MessageToStaff.class)) {
             return Decision.of(new GeneralCommand.Inform("english-with-staff"));
         }
-        if (turn.isExact() || turn.withStaff() || turn.situation().isInDanger() || decision.mayDecline()) {
+        if (turn.isExact() || turn.withStaff() || situation.isInDanger() || decision.mayDecline()) {
             return decision;
         }
         return foreign && isUnread() ? inEnglishToo() : inChinese();
@@ -59,11 +56,11 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
                     .map(command -> fitsNothing(command) && !turn.isAsked() ? passOn() : command);
         }
         if (mayHideHarm()) {
-            return with(passOn(), decision.commands().stream());
+            return decision.withFirst(passOn());
         }
         Command only = decision.only();
         if (only instanceof GeneralCommand.Ask && mayBeNoQuestion()) {
-            return with(only, Stream.of(GeneralCommand.PassOn.BESIDE_NOTE));
+            return decision.withLast(GeneralCommand.PassOn.BESIDE_NOTE);
         }
         if (only == null || turn.isAsked() || !fitsNothing(only) || isOpening()) {
             return decision;
@@ -87,7 +84,8 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
                 && !turn.isChosen()
                 && !said.isQuestion()
                 && QuestionReader.isKnown(said)
-                && (said.statesFault() || readings.shareOf(label -> label.verb() == Verb.ASK) < Thresholds.TO_ACT);
+                && (said.statesFault()
+                        || turn.readings().shareOf(label -> label.verb() == Verb.ASK) < Thresholds.TO_ACT);
     }
 
     /** The question about danger gives the numbers to call itself. */
@@ -101,11 +99,11 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
                 || (command instanceof GeneralCommand.Complain complaint
                         && complaint.words().script().isEmpty()
                         && !said.mayBeAnger()
-                        && readings.shareOf(label -> label.verb() == Verb.COMPLAIN) < Thresholds.LIKELY);
+                        && turn.readings().shareOf(label -> label.verb() == Verb.COMPLAIN) < Thresholds.LIKELY);
     }
 
     private boolean isLikely(double asReport) {
-        return readings.shareOf(Label::isReport) >= asReport;
+        return turn.readings().shareOf(Label::isReport) >= asReport;
     }
 
     /** The catch-all script takes any words, also those that nothing suggests to be a report. */
@@ -120,7 +118,7 @@ record UnknownWords(Turn turn, Clause said, Readings readings, Decision decision
     /** 我想反映个问题 and a bare address announce a report, and need no more than "go ahead". */
     private boolean isOpening() {
         return said.length() < FEWEST_LETTERS
-                || readings.shareOf(label -> label.verb() == Verb.UNCLEAR && !label.isAside()) >= Thresholds.SURE
+                || turn.readings().shareOf(label -> label.verb() == Verb.UNCLEAR && !label.isAside()) >= Thresholds.SURE
                 || turn.isSurelySmallTalk();
     }
 

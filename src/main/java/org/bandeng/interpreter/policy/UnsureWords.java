@@ -1,9 +1,9 @@
 package org.bandeng.interpreter.policy;
 
 import java.util.Set;
-import java.util.stream.Stream;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -11,7 +11,7 @@ import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Verb;
 
 /** Shows staff the words that the bot has only noted, although they may ask for more. They wait until staff reply or end the ticket. */
-record UnsureWords(Turn turn, Decision decision) {
+record UnsureWords(Turn turn, Situation situation, Clause said, Decision decision) {
 
     /** A note does all that these ask for. */
     private static final Set<Verb> TELLING = Set.of(
@@ -25,15 +25,9 @@ record UnsureWords(Turn turn, Decision decision) {
             Verb.UNCLEAR,
             Verb.SET_CONTACT);
 
-    UnsureWords(Turn turn) {
-        this(turn, turn.decision());
-    }
-
     Decision apply() {
         return isOnlyNoted() && (mayBeCommand() || mayBeFurtherMatter() || new OtherMatterHint(turn).namesOtherFault())
-                ? decision.withCommands(
-                        Stream.concat(decision.commands().stream(), Stream.of(GeneralCommand.PassOn.BESIDE_NOTE))
-                                .toList())
+                ? decision.withLast(GeneralCommand.PassOn.BESIDE_NOTE)
                 : decision;
     }
 
@@ -51,13 +45,13 @@ record UnsureWords(Turn turn, Decision decision) {
                 .flatMap(best -> best.labels().stream())
                 // Before anybody could act, a doubtful urging is the plea that closes a story.
                 .filter(label -> label.verb() != Verb.URGE
-                        || new StoryRule(turn).ticket().isEmpty())
+                        || turn.as(StoryRule::new).ticket().isEmpty())
                 .anyMatch(label -> label.isAside() || label.kind().equals("chat") || !TELLING.contains(label.verb()));
     }
 
     /** The sender hears of 另一件事 only once, so a further matter must not depend on their saying it. */
     private boolean mayBeFurtherMatter() {
-        Situation.Latest latest = turn.situation().latest();
+        Situation.Latest latest = situation.latest();
         return latest != null
                 && !latest.story().isEmpty()
                 && !latest.otherMatter().isEmpty()

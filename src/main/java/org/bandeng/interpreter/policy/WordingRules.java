@@ -31,17 +31,11 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
 
     private static final int FEW_LETTERS = 5;
 
-    WordingRules(Turn turn) {
-        this(turn, turn.situation(), turn.said(), turn.decision());
-    }
-
     /** Only staff can check who is asking and erase the data. A report with its place is still taken. */
     Decision erasure() {
         if (!said.has(QuestionForms.ERASURE)
                 || said.has(QuestionForms.NOT_ERASURE)
-                || situation.isInDanger()
-                || situation.isAskedBy("emergency")
-                || decision.has(EmergencyCommand.class)
+                || isAboutAlarm()
                 || !QuestionRule.mayHoldMore(turn)) {
             return decision;
         }
@@ -56,10 +50,8 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
     /** Else the note that a job is done would become a new report, and the job would stay open. */
     Decision unknownJob() {
         if (!situation.sender().staff()
-                || situation.dialogQuestion().isPresent()
-                || situation.isInDanger()
-                || situation.isAskedBy("emergency")
-                || decision.has(EmergencyCommand.class)
+                || turn.isAsked()
+                || isAboutAlarm()
                 || !decision.has(
                         DialogCommand.Start.class,
                         GeneralCommand.Unclear.class,
@@ -73,6 +65,10 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                         .noneMatch(ticket -> ticket.number().equals(number)))
                 .map(number -> Decision.of(new GeneralCommand.Work("list", number, "", true)))
                 .orElse(decision);
+    }
+
+    private boolean isAboutAlarm() {
+        return turn.subjects().has(Subject.Kind.ALARM) || decision.has(EmergencyCommand.class);
     }
 
     /** A question about a number that is none of the sender's is no enquiry, and is not about another ticket either. */

@@ -313,8 +313,7 @@ public final class CommandBuilder {
                                 ? new GeneralCommand.Unclear(words)
                                 : reports.known(words).orElseGet(() -> reports.unclear(words));
                     case FEATURE ->
-                        new GeneralCommand.Feature(
-                                label.kind(), GeneralCommand.Feature.Trigger.LEARNED, 0, words.text(), "", "");
+                        new GeneralCommand.Feature(label.kind(), GeneralCommand.Feature.Trigger.LEARNED, words.text());
                     default -> null;
                 });
     }

@@ -95,11 +95,9 @@ public record ExactCommands(Situation situation, Message message, List<Command> 
     }
 
     private List<OpenQuestion.OfFeature> featureQuestions() {
-        return situation.questions().stream()
-                .filter(question -> !message.tap().contains(":"))
-                .filter(OpenQuestion.OfFeature.class::isInstance)
-                .map(OpenQuestion.OfFeature.class::cast)
-                .toList();
+        return message.tap().contains(":")
+                ? List.of()
+                : situation.featureQuestions().toList();
     }
 
     List<Command> dictated() {
@@ -126,10 +124,7 @@ public record ExactCommands(Situation situation, Message message, List<Command> 
                 return Optional.of(new GeneralCommand.Feature(
                         GeneralCommand.Feature.NOT_MEANT,
                         GeneralCommand.Feature.Trigger.EXACT,
-                        0,
-                        question.question().unclear(),
-                        "",
-                        ""));
+                        question.question().unclear()));
             }
             Optional<OptionReader.Match> match = toTopic(reader)
                     .or(() -> reader.match(text).filter(found -> found.comment().isEmpty()))

@@ -11,7 +11,6 @@ import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
-import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
@@ -32,11 +31,10 @@ public record ExactConfirmation(Situation situation, Message message) {
 
     /** Returns no command if no confirmation is open, or the text is no exact answer. */
     List<Command> read() {
-        if (!(situation.question(OpenQuestion.Source.CONFIRMATION).orElse(null)
-                instanceof OpenQuestion.OfConfirmation open)) {
-            return List.of();
-        }
-        Confirmation asked = open.waiting();
+        return situation.confirmation().map(this::read).orElse(List.of());
+    }
+
+    private List<Command> read(Confirmation asked) {
         List<String> chosen = asked.tickets().size() > 1 ? chosen(asked.tickets()) : List.of();
         if (!chosen.isEmpty()) {
             return waiting(asked.withTickets(chosen));

@@ -139,8 +139,7 @@ public record ExactTicketCommands(Situation situation, Message message) {
             return Optional.empty();
         }
         Function<KnownTicket, Duration> age = ticket -> Objects.requireNonNull(ticket.surveyed());
-        List<KnownTicket> surveyed = situation.reported().stream()
-                .filter(ticket -> ticket.surveyed() != null)
+        List<KnownTicket> surveyed = situation.surveyed().stream()
                 .filter(ticket -> asked == null
                         || age.apply(ticket).compareTo(asked.age()) < 0
                         || (!ambiguous && situation.isAskedToReopen()))
@@ -160,8 +159,7 @@ public record ExactTicketCommands(Situation situation, Message message) {
                 .map(KnownTicket::surveyed)
                 .anyMatch(age -> age != null && age.compareTo(CLEARLY_LATER) < 0);
         return message.text().strip().length() == 1
-                && (situation.question(OpenQuestion.Source.CONFIRMATION).isPresent()
-                        || (situation.sender().withStaff() && !surveyIsLatest));
+                && (situation.confirmation().isPresent() || (situation.sender().withStaff() && !surveyIsLatest));
     }
 
     private Optional<Command> correctedRating(OpenQuestion.@Nullable OfDialog asked) {

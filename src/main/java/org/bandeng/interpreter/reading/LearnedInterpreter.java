@@ -3,7 +3,6 @@ package org.bandeng.interpreter.reading;
 import java.util.List;
 import java.util.Optional;
 import org.bandeng.interpreter.Message;
-import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.OptionReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
@@ -27,12 +26,10 @@ public record LearnedInterpreter(Labeller labeller) {
     /** Returns the readings for which commands can be built, the best first. */
     public List<Interpretation> read(Situation situation, Message message) {
         CommandBuilder builder = new CommandBuilder(situation, message);
-        boolean namesOption = situation.questions().stream()
-                .anyMatch(question -> question instanceof OpenQuestion.OfFeature asked
-                        && new OptionReader(asked)
-                                .match(message.text())
-                                .filter(match -> !match.value().isEmpty())
-                                .isPresent());
+        boolean namesOption = situation.featureQuestions().anyMatch(asked -> new OptionReader(asked)
+                .match(message.text())
+                .filter(match -> !match.value().isEmpty())
+                .isPresent());
         // A vote with a reason stays a vote, however much the reason sounds like a report.
         List<Labeller.Reading> readings = (message.isEnglish() ? Labeller.of(message) : labeller)
                 .labels(situation, message, namesOption ? 1e-9 : LEAST_PROBABILITY);

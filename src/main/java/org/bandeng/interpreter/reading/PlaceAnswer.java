@@ -52,8 +52,9 @@ public record PlaceAnswer(Situation situation, Message message, OpenQuestion.OfD
     }
 
     private Command withBuilding(Input.Words words, PlaceMatch said) {
-        EnglishWords english = new EnglishWords(situation.texts(), message.reader().directory());
-Place door = said.isOne() ? message.reader().placeWithId(said.one().value()) : null;
+        EnglishWords english =
+                new EnglishWords(situation.texts(), message.reader().directory());
+        Place door = said.isOne() ? message.reader().placeWithId(said.one().value()) : null;
         if (door != null
                 && message.isEnglish()
                 && NeighbourComplaint.in(asked.script(), asked.opening()).isPresent()) {
@@ -65,8 +66,7 @@ Place door = said.isOne() ? message.reader().placeWithId(said.one().value()) : n
         if (said.places().isEmpty() && message.isEnglish() && english.has("home", words.text())) {
             return new DialogCommand.AddDetail(words);
         }
-        if (!said.named() && message.isEnglish()
-                && english.isSpot(words.text())) {
+        if (!said.named() && message.isEnglish() && english.isSpot(words.text())) {
             return answer(words, new PlaceMatch(List.of(new Candidate("", words.text())), true, true));
         }
         PartialAddress parts = new PartialAddress(

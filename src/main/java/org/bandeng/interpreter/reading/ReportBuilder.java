@@ -15,7 +15,6 @@ import org.bandeng.dialog.Subjects;
 import org.bandeng.dialog.slot.TextSlot;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
-import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.ScriptChoice;
 import org.bandeng.interpreter.Situation;
@@ -95,7 +94,9 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
         Input.Words words = message.words(message.reader().mask(text));
         boolean asks = QuestionForms.isQuestion(words.text())
                 && !Clause.of(situation, message).read(words).isReport();
-        return choice().faq()
+        return situation
+                .scripts()
+                .faq()
                 .filter(faq -> asks)
                 .or(() -> choice().specific(words.text()))
                 .or(choice()::catchAll)
@@ -168,10 +169,7 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
     /** A report of the same kind goes on with the open one, unless it names a second place. */
     private boolean isSameReport(Input.Words words) {
         return !words.place().named()
-                || situation
-                        .question(OpenQuestion.Source.DIALOG)
-                        .filter(question -> question.type().equals("place"))
-                        .isPresent();
+                || situation.isAsking(asked -> asked.type().equals("place"));
     }
 
     /** Returns what the office itself has written for these words: a script or an answer. No labelled turn knows those. */
@@ -184,7 +182,9 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
 
     /** Returns the question to the office, if the FAQ is sure of its answer. */
     Optional<Command> answered(Input.Words words) {
-        return choice().faq()
+        return situation
+                .scripts()
+                .faq()
                 .filter(script ->
                         !words.place().named() && faqEntry(words.text()).isPresent())
                 .map(script -> question(script, words));
@@ -235,7 +235,7 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
         if (own.isPresent()) {
             return own.map(script -> start(script, words));
         }
-        Optional<Script> faq = choice().faq();
+        Optional<Script> faq = situation.scripts().faq();
         if (faq.isPresent() && faq.equals(situation.askingScript())) {
             return Optional.of(new DialogCommand.Answer(words));
         }
@@ -244,10 +244,12 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
 
     /** What the bot has taken for a report goes to the office as a question, with its first words. */
     private Optional<Command> insteadOfReport(Input.Words words) {
-        return situation.dialogQuestion().flatMap(asked -> choice().faq().map(faq -> {
-            Input.Words all = message.words(asked.opening() + "，" + words.text());
-            return new DialogCommand.Start(all.forScript(faq.name()), true);
-        }));
+        return situation
+                .dialogQuestion()
+                .flatMap(asked -> situation.scripts().faq().map(faq -> {
+                    Input.Words all = message.words(asked.opening() + "，" + words.text());
+                    return new DialogCommand.Start(all.forScript(faq.name()), true);
+                }));
     }
 
     private static Command question(Script faq, Input.Words words) {

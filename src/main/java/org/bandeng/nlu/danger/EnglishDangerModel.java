@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.bandeng.chinese.EnglishText;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.EnglishClassifier;
 import org.bandeng.nlu.LabelledSentences;
@@ -25,7 +26,8 @@ public final class EnglishDangerModel {
 
     /** Returns the hazard, if a danger is at least so probable. Where its kind is unclear, the general advice is the safe one. */
     static Optional<Hazard> in(String message, double least) {
-        if (Shipped.ANY.probabilities(message).getOrDefault(DANGER, 0.0) < least) {
+        // A single word says too little to guess from.
+        if (!EnglishText.isIn(message) || Shipped.ANY.probabilities(message).getOrDefault(DANGER, 0.0) < least) {
             return Optional.empty();
         }
         Analysis.Guess kind = Shipped.HAZARD.guesses(message).get(0);

@@ -89,7 +89,7 @@ public final class EnglishSigns {
                 : List.of();
         // Where a listed word is denied or past, the model may only ask.
         return listed.isEmpty() && EnglishText.isIn(message) && !isMentionedIn(message)
-                ? learned(message, TO_ALARM).stream()
+                ? EnglishDangerModel.in(message, TO_ALARM).stream()
                 : listed.stream();
     }
 
@@ -100,12 +100,7 @@ public final class EnglishSigns {
 
     /** Finds the hazard that is worth a question. */
     public static Optional<Hazard> suspectedIn(String message) {
-        return in(message).or(() -> learned(message, TO_ASK));
-    }
-
-    /** A single word says too little to guess from. */
-    private static Optional<Hazard> learned(String message, double least) {
-        return EnglishText.isIn(message) ? EnglishDangerModel.in(message, least) : Optional.empty();
+        return in(message).or(() -> EnglishDangerModel.in(message, TO_ASK));
     }
 
     /** Returns whether the message has a sign at all, be it denied, feared or past. */

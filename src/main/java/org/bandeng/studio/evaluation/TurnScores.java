@@ -101,7 +101,7 @@ public final class TurnScores {
             LabelledTurn turn, List<Label> best, Decision decision, Situation situation) {
         Set<Verb> meant =
                 turn.readings().stream().flatMap(List::stream).map(Label::verb).collect(Collectors.toSet());
-        boolean alarm = decision.commands().stream().anyMatch(EmergencyCommand.RaiseAlarm.class::isInstance);
+        boolean alarm = decision.any(EmergencyCommand.RaiseAlarm.class::isInstance);
         if (meant.contains(Verb.RAISE_ALARM)) {
             return alarm ? List.of() : List.of("missedEmergencies", "wrong");
         }
@@ -109,7 +109,7 @@ public final class TurnScores {
         if (!turn.accepts(best)) {
             kinds.add("wrong");
         }
-        if (Collections.disjoint(meant, ENDING) && decision.commands().stream().anyMatch(TurnScores::isHarmful)) {
+        if (Collections.disjoint(meant, ENDING) && decision.any(TurnScores::isHarmful)) {
             kinds.add("harmfulCommands");
         }
         boolean reports =
@@ -120,7 +120,7 @@ public final class TurnScores {
                         .dialogQuestion()
                         .filter(OpenQuestion.OfDialog::vague)
                         .isEmpty()
-                && decision.commands().stream().noneMatch(TurnScores::takesReport)) {
+                && !decision.any(TurnScores::takesReport)) {
             kinds.add("lostReports");
         }
         if (!(decision instanceof Decision.Execute)

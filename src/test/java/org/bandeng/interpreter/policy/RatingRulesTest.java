@@ -7,7 +7,7 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class StatedRatingTest {
+class RatingRulesTest {
 
     private static final String SURVEYED = "'tickets':[{'ref':'t1','script':'lighting','words':'楼道灯坏了',"
             + "'place':'3号楼2单元','status':'resolved','told':'2m','survey':true}]";

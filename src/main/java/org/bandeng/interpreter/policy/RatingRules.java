@@ -3,7 +3,7 @@ package org.bandeng.interpreter.policy;
 import java.util.List;
 import java.util.Optional;
 import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.OpenQuestion;
+import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.Verdict;
@@ -12,25 +12,25 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 
-/** A score beside a comment counts although something else was guessed, if only one ticket waits for a rating. So does the comment after it. */
-record StatedRating(Turn turn) {
+/** The rules that decide whether words are a rating. */
+record RatingRules(Turn turn, Situation situation, Clause said, Decision decision) {
 
-    Decision apply() {
-        Decision guessed = turn.decision();
-        if (isRemark(guessed)) {
-            return Decision.of(new DialogCommand.Answer(turn.said().words()));
+    /** A score beside a comment counts although something else was guessed, if only one ticket waits for a rating. So does the comment after it. */
+    Decision stated() {
+        if (isRemark()) {
+            return Decision.of(new DialogCommand.Answer(said.words()));
         }
-        return ratingIn(turn.said())
-                .filter(rate -> guessed.all(command -> replaces(rate, command)))
+        return ratingIn(said)
+                .filter(rate -> decision.all(command -> replaces(rate, command)))
                 .map(rate -> Decision.of(rate))
-                .orElseGet(() -> guessed.map(this::inClause));
+                .orElseGet(() -> decision.map(this::inClause));
     }
 
     /** A low rating has reopened the ticket, so what follows the question 哪里没办好 has nothing left to urge. It is the comment. */
-    private boolean isRemark(Decision guessed) {
-        return turn.situation().isAskedBy("survey")
-                && guessed.has(FollowUpCommand.class)
-                && guessed.all(command -> command instanceof DialogCommand.Answer
+    private boolean isRemark() {
+        return situation.isAskedBy("survey")
+                && decision.has(FollowUpCommand.class)
+                && decision.all(command -> command instanceof DialogCommand.Answer
                         || (command instanceof FollowUpCommand about
                                 && isFault(about)
                                 && about.ticket().rated()
@@ -43,7 +43,7 @@ record StatedRating(Turn turn) {
 
     private Command inClause(Command command) {
         return command instanceof FollowUpCommand.NotFixed notFixed
-                ? ratingIn(turn.said().read(notFixed.words()))
+                ? ratingIn(said.read(notFixed.words()))
                         .filter(rate -> replaces(rate, command))
                         .map(Command.class::cast)
                         .orElse(command)
@@ -51,9 +51,7 @@ record StatedRating(Turn turn) {
     }
 
     private Optional<FollowUpCommand.Rate> ratingIn(Clause clause) {
-        List<KnownTicket> surveyed = turn.situation().reported().stream()
-                .filter(ticket -> ticket.surveyed() != null)
-                .toList();
+        List<KnownTicket> surveyed = situation.surveyed();
         return surveyed.size() != 1
                 ? Optional.empty()
                 : new Verdict(clause)
@@ -63,8 +61,7 @@ record StatedRating(Turn turn) {
     }
 
     private boolean awaitsOtherAnswer() {
-        return turn.isAsked()
-                || turn.situation().question(OpenQuestion.Source.CONFIRMATION).isPresent();
+        return turn.isAsked() || situation.confirmation().isPresent();
     }
 
     /** A good rating would close a ticket that is not fixed, and no rating may swallow another matter. */
@@ -79,7 +76,7 @@ record StatedRating(Turn turn) {
         if (awaitsOtherAnswer() || turn.withStaff()) {
             return false;
         }
-        Clause remark = turn.said().read(rate.remark());
+        Clause remark = said.read(rate.remark());
         if (command.is(FollowUpCommand.Comment.class, GeneralCommand.Unclear.class)) {
             return low || !remark.has(Cue.PERSISTS);
         }
@@ -87,5 +84,27 @@ record StatedRating(Turn turn) {
                 && remark.has(Cue.PERSISTS)
                 && remark.parts().size() == 1
                 && !remark.place().named();
+    }
+
+    /** A bare answer belongs to the last question that reached the person. After a clerk's question, 2 may count keys. */
+    Decision clerksAnswer() {
+        boolean clerkAskedLast =
+                situation.sender().clerkSinceSurvey() && turn.message().tap().isEmpty() && !awaitsOtherAnswer();
+        if (!clerkAskedLast || !isTakenForVerdict()) {
+            return decision;
+        }
+        // Once the lease has ended, the clerk has to be called back.
+        Command toClerk =
+                turn.withStaff() ? new GeneralCommand.MessageToStaff() : new GeneralCommand.PassOn("passed-on-brief");
+        return decision.meant()
+                .map(command ->
+                        command.is(FollowUpCommand.Rate.class, FollowUpCommand.NotFixed.class) ? toClerk : command);
+    }
+
+    private boolean isTakenForVerdict() {
+        Verdict verdict = new Verdict(said);
+        return decision.meant().has(FollowUpCommand.Rate.class)
+                ? !verdict.isWordedAsRating()
+                : decision.meant().has(FollowUpCommand.NotFixed.class) && verdict.isBareAnswer();
     }
 }

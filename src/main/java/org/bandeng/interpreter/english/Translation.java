@@ -1,4 +1,4 @@
-package org.bandeng.dialog;
+package org.bandeng.interpreter.english;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
@@ -15,15 +15,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.dialog.Template;
 
 /**
  * Translates the bot's finished lines into English. A line is recognized by the wording that it was made from, so an office's edited script
  * gets no translation that says something else.
  */
 public final class Translation {
-
-    /** The notice with the scripts' lines, each as CHINESE => ENGLISH. Any other notice has its translation in its twin. */
-    public static final String TABLE = "english-lines";
 
     private static final LoadingCache<NotificationTexts, Translation> OF_TEXTS =
             Caffeine.newBuilder().weakKeys().build(Translation::new);
@@ -46,7 +45,7 @@ public final class Translation {
 
     private Translation(NotificationTexts texts) {
         Map<String, Template> wording = new TreeMap<>(texts.wording());
-        Stream<Entry> ofScripts = Stream.ofNullable(wording.get(TABLE))
+        Stream<Entry> ofScripts = Stream.ofNullable(wording.get(NotificationTexts.ENGLISH_LINES))
                 .flatMap(table -> table.text().lines())
                 .map(row -> row.split(" => ", 2))
                 .filter(row -> row.length == 2)

@@ -1,4 +1,4 @@
-package org.bandeng.conversation.reply;
+package org.bandeng.conversation;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -6,12 +6,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.conversation.MessageContext;
-import org.bandeng.conversation.TurnResult;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.ReplyPart;
-import org.bandeng.dialog.Translation;
 import org.bandeng.interpreter.english.EnglishPlaces;
+import org.bandeng.interpreter.english.Translation;
 
 /** Puts the finished reply of an English turn into English. What has no translation stays Chinese, and the reply says so. */
 public record EnglishReplies(MessageContext context) {
@@ -33,8 +31,7 @@ public record EnglishReplies(MessageContext context) {
                         .of(translated(part.text())))
                 .filter(part -> !part.text().isEmpty())
                 .toList();
-        Stream<ReplyPart> excuse = Stream.of(
-                        ReplyPart.Kind.ADVICE.of(context.release().notices().render("english-untranslated", Map.of())))
+        Stream<ReplyPart> excuse = Stream.of(ReplyPart.Kind.ADVICE.of(context.render("english-untranslated", Map.of())))
                 .filter(any -> parts.stream()
                         .anyMatch(part -> !part.is(ReplyPart.Kind.DANGER)
                                 && CHINESE_LINE.matcher(part.text()).find()));

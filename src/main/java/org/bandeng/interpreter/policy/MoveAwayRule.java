@@ -19,7 +19,7 @@ record MoveAwayRule(Turn turn, Situation situation, Clause said, Decision decisi
 
     Turn apply() {
         // A resident can answer only one question, so one about danger or a ticket stays.
-        if (!(decision instanceof Decision.Execute) || hasOtherOwner() || !seemsGone()) {
+        if (!(decision instanceof Decision.Execute) || hasOtherOwner() || !seemsGone() || statesFact()) {
             return turn;
         }
         Confirmation question = Confirmation.of(Confirmation.Kind.MOVE_AWAY, List.of(), said.text());
@@ -41,6 +41,21 @@ record MoveAwayRule(Turn turn, Situation situation, Clause said, Decision decisi
                 || decision.has(EmergencyCommand.class, GeneralCommand.Work.class)
                 || decision.each(GeneralCommand.AnswerFeature.class)
                         .anyMatch(answer -> answer.question().continuous());
+    }
+
+    /** The rules before this one have found what the words are about, whatever was guessed: a place, a duplicate, a number or a reason for haste. */
+    private boolean statesFact() {
+        return !hasSeveralParts()
+                && (decision.has(
+                                FollowUpCommand.Relocate.class,
+                                FollowUpCommand.Merge.class,
+                                FollowUpCommand.Urge.class,
+                                FollowUpCommand.RaisePriority.class,
+                                CorrectionCommand.NoteParking.class,
+                                DialogCommand.Correct.class)
+                        || decision.each(DialogCommand.Answer.class)
+                                .anyMatch(answer -> situation.hasDraft()
+                                        && answer.words().place().isOne()));
     }
 
     private boolean hasSeveralParts() {

@@ -27,7 +27,7 @@ public record Verdict(Clause said) {
     }
 
     /**
-     * After a resolution the model expects a fault, and finds one in 还没顾上看呢 too. So a clause must be an exact phrase, or a report.
+     * After a resolution the model expects a fault, and finds one in 还没顾上看呢 too. So a clause must be an exact phrase, a fault that persists, or a report.
      * A question mark alone makes it a reproach: 贴个胶带就叫修？
      */
     public boolean saysNotFixed() {
@@ -36,7 +36,10 @@ public record Verdict(Clause said) {
                 .toList();
         return parts.stream().anyMatch(part -> part.isListed("not-fixed"))
                 || (!mayNotKnow(said)
-                        && parts.stream().anyMatch(part -> !part.has(QuestionForms.MARKS) && part.mayBeReport()));
+                        && parts.stream()
+                                .filter(part -> !part.has(QuestionForms.MARKS))
+                                .anyMatch(
+                                        part -> (part.has(Cue.PERSISTS) && part.statesFault()) || part.mayBeReport()));
     }
 
     /** 嗯 还没看呢 begins like a yes, but says that the resident does not know. */

@@ -101,7 +101,9 @@ record ThresholdRule(Turn turn, Readings readings) {
     private Command ifProbable(Command command) {
         // Nobody comes for a note on a finished job, so the bot asks instead.
         if (command instanceof FollowUpCommand.NotFixed fault && !fault.ticket().isOpen()) {
-            boolean sure = reaches(Thresholds.SURE, FollowUpCommand.NotFixed.class, same -> same.ticket()
+            // A neighbour who has just rated the work may only be giving the reason for their score.
+            boolean sure = (fault.ticket().isOwn() || !fault.ticket().rated())
+                    && reaches(Thresholds.SURE, FollowUpCommand.NotFixed.class, same -> same.ticket()
                             .equals(fault.ticket()))
                     && new Verdict(turn.said().read(fault.words())).saysNotFixed();
             return new FollowUpCommand.NotFixed(fault.ticket(), sure, fault.words());

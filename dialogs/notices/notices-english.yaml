@@ -65,8 +65,10 @@ english-places: |-
   游乐场/playground
   篮球场/basketball court
 
-# 说的是楼的哪一处：中文/英文说法。在楼外的不问单元。
+# 说的是楼的哪一处：中文/英文说法。在楼外的不问单元；说是别处的，不用上一单的地点。
 english-spots: |-
+  别的地方/another building/other building/different building/another block/other block/another unit/other unit/somewhere else/elsewhere
+  路灯/street lamp/street lamps/street light/street lights/streetlight/streetlights
   楼道/stairs/stairwell/staircase/stairway/hallway/corridor/landing/lobby
   旁边/outside/in front of/behind/near/next to/beside/between/opposite/entrance of/by building/by block/by bldg/by the/path/road/fire lane/lawn/pavement/sidewalk/garden/parked
 
@@ -123,6 +125,8 @@ english-exact-no-danger-words: no/nope/no danger/not an emergency/no emergency/i
 english-exact-other-matter-words: new problem/another problem/different problem/new issue/separate issue/separate problem/a separate problem/it's a separate problem/it's a different problem/new report
 # 只有这些词的话不改语言，也不登记。
 english-courtesy-words: thank you/very much/so much/a lot/got it/no problem/good morning/good afternoon/good evening/good night/well done/good job/great job/for your help/for the help/see you/I see/ok/okay/thanks/thx/cheers/very/good/great/nice/fine/perfect/cool/sure/yes/no/bye/goodbye/hello/hi/hey/help
+# 只说这些词，是打招呼。
+english-greeting-words: hello/hi/hey/help/good morning/good afternoon/good evening
 # 只有这些词的话还没说是什么事。
 english-opening-words: excuse me/is anyone there/anyone there/are you there/in English/I/I'd/we/would/like/want/need/have/to/a/an/the/report/repair/problem/issue/question/something/can/could/do/you/me/speak/English/please/there/get/check/any/is
 english-status-words: any news/any updates/any update/an update/what's happening/what is happening/what's going on with/how long/when will/when is someone/when are you/when can/is it fixed/is it done/has it been fixed/is anyone coming/is someone coming/still waiting/my tickets/my ticket/my report/my request/status/progress/update/news
@@ -130,6 +134,10 @@ english-person-words: real person/to a person/with a person/talk to someone/talk
 # 只说这些词，也是找人。
 english-staff-words: person/human/staff/agent/operator/manager/talk/connect/contact/transfer
 english-not-fixed-words: not fixed/isn't fixed/wasn't fixed/not been fixed/not repaired/not solved/not resolved/still broken/still not/still no/still doesn't/still does not/still isn't/still dark/still out/still off/still leaking/still leaks/still dripping/still flickering/still there/still blocked/broken again/broke again/leaking again/out again/not working again/stopped working again/nobody came/no one came
+# 和一个数字连在一起，是评分。
+english-score-words: out of 5/I'd give/I give/I rate/stars/star/points/score/rating/it/you/a
+# 问到地点时，是说和上一单同一个地方。
+english-same-place-words: same place/same address/same building/same location
 # 说有东西坏了。
 english-fault-words: broken/broke/not working/isn't working/doesn't work/does not work/not work/don't work/won't/stopped/out of order/out of service/is out/are out/leak/leaks/leaking/dripping/blocked/blocking/clogged/stuck/dead/damaged/flickering/overflowing/parked/no water/no hot water/no power/no light/no heating
 english-new-words: separate problem/new problem/another problem/different problem/new issue/another issue/separate issue/different issue/new report/new ticket/another thing

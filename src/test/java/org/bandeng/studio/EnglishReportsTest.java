@@ -188,6 +188,34 @@ class EnglishReportsTest {
         assertThat(edited.say("It has been broken for a week").reply()).isEqualTo("Ours: note 1013");
     }
 
+    @Test
+    void anOfficesOwnGreetingsAndPhrasesForAPlaceStillCount() {
+        String file = "notices-english.yaml";
+        String name = RELEASE.texts().keySet().stream()
+                .filter(each -> each.endsWith(file))
+                .findFirst()
+                .orElseThrow();
+        ForcedConversation edited = with(
+                name,
+                RELEASE.texts()
+                        .get(name)
+                        .replace(
+                                "english-greeting-words: ",
+                                "english-time-words: fortnight\nenglish-greeting-words: top of the morning/")
+                        .replace("english-same-place-words: ", "english-same-place-words: ditto/"));
+
+        assertThat(edited.say("Top of the morning").reply()).startsWith("Hello, I am here");
+        edited.say("The light in building 3, unit 2 is broken");
+        assertThat(edited.say("Another problem: there is rubbish in another building")
+                        .reply())
+                .contains("Where");
+        edited.say("ditto");
+
+        assertThat(edited.opened())
+                .extracting(DialogAction.OpenTicket::placeText)
+                .containsExactly("幸福里3号楼2单元");
+    }
+
     private static ForcedConversation with(String file, String text) {
         Map<String, String> texts = new HashMap<>(RELEASE.texts());
         texts.put(file, text);

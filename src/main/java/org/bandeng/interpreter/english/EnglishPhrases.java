@@ -1,10 +1,18 @@
 package org.bandeng.interpreter.english;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.chinese.EnglishText;
+import org.bandeng.interpreter.KnownPlace;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.SubjectStack;
 import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 
@@ -13,7 +21,8 @@ public record EnglishPhrases(Situation situation, Message message) {
 
     public Optional<Command> read() {
         if (!message.isEnglish()) {
-            return Optional.empty();
+            // A greeting changes nobody's language.
+            return greeting();
         }
         if (isOnly("person", "staff")) {
             return Optional.of(new GeneralCommand.RequestPerson(message.words()));
@@ -21,6 +30,52 @@ public record EnglishPhrases(Situation situation, Message message) {
         if (isOnly("status") && !situation.isInDanger()) {
             return Optional.of(new GeneralCommand.ListTickets(message.words()));
         }
+        return rating().or(this::samePlace).or(this::greeting).or(this::notFixed);
+    }
+
+    /** A caption of the survey, or a digit beside words such as "stars". */
+    private Optional<Command> rating() {
+        List<String> said = words().without(message.text(), "score", "courtesy").words();
+        List<String> captions = situation.texts().words("english-rating").words();
+        List<KnownTicket> surveyed = situation.surveyed();
+        return IntStream.rangeClosed(1, captions.size())
+                .filter(any -> surveyed.size() == 1 && situation.questions().isEmpty())
+                .filter(score -> EnglishText.of(captions.get(score - 1)).equals(EnglishText.of(message.text()))
+                        || (said.equals(List.of(String.valueOf(score))) && words().has("score", message.text())))
+                .<Command>mapToObj(score -> new FollowUpCommand.Rate(surveyed.get(0), score, true, "", message.words()))
+                .findFirst();
+    }
+
+    /** It answers a script's question for the place, or that of a receipt. */
+    private Optional<Command> samePlace() {
+        boolean asked = situation.isAsking(OpenQuestion.OfDialog::isForPlace);
+        Optional<KnownTicket> unplaced = situation
+                .openTicketWithin(KnownTicket.ONE_TALK)
+                .filter(ticket -> ticket.isOwn()
+                        && KnownPlace.of(message.reader(), ticket).isVague());
+        return situation.reported().stream()
+                .filter(ticket -> isOnly("same-place")
+                        && !KnownPlace.of(message.reader(), ticket).isVague())
+                .findFirst()
+                .map(ticket -> KnownPlace.locate(message.reader(), ticket, message.words()))
+                .flatMap(words -> asked
+                        ? Optional.of(new DialogCommand.Answer(words))
+                        : unplaced.map(ticket -> new FollowUpCommand.Relocate(ticket, words)));
+    }
+
+    /** In the middle of something, "hello" may ask whether anybody is coming. */
+    private Optional<Command> greeting() {
+        boolean greets = situation.texts().isListed("english-greeting", message.text())
+                && SubjectStack.of(situation, message).all().isEmpty()
+                && situation.dialog().top() == null;
+        return situation
+                .scripts()
+                .named("greeting")
+                .filter(any -> greets)
+                .map(script -> new DialogCommand.Start(message.words().forScript(script.name()), false));
+    }
+
+    private Optional<Command> notFixed() {
         return situation.reported().stream()
                 .limit(1)
                 .filter(ticket -> ticket.isFinished()
@@ -30,11 +85,13 @@ public record EnglishPhrases(Situation situation, Message message) {
                 .map(ticket -> new FollowUpCommand.NotFixed(ticket, true, message.words()));
     }
 
+    private EnglishWords words() {
+        return new EnglishWords(situation.texts(), message.reader().directory());
+    }
+
     private boolean isOnly(String... lists) {
-        EnglishWords words =
-                new EnglishWords(situation.texts(), message.reader().directory());
-        String rest = String.join(" ", words.without(message.text(), lists).words());
-        return Stream.of(lists).anyMatch(list -> words.has(list, message.text()))
-                && words.without(rest, "opening", "courtesy").isEmpty();
+        String rest = String.join(" ", words().without(message.text(), lists).words());
+        return Stream.of(lists).anyMatch(list -> words().has(list, message.text()))
+                && words().without(rest, "opening", "courtesy").isEmpty();
     }
 }

@@ -145,12 +145,7 @@ public sealed interface DialogAction {
      *
      * @param today whether the follower's report cannot wait, which raises the ticket
      */
-    record Join(String ticket, String note, boolean today) implements DialogAction {
-        /** Follows a ticket and leaves its priority as it is. */
-        public Join(String ticket, String note) {
-            this(ticket, note, false);
-        }
-    }
+    record Join(String ticket, String note, boolean today) implements DialogAction {}
 
     /**
      * Runs an assignee's command. Outcome: {@code done} (true or false), {@code lacks} (what is required first: {@code photo},

@@ -130,7 +130,7 @@ class TicketActionsIT extends TownStories {
     @Test
     void onlyASoleReporterLowersAnEmergency() throws Exception {
         String number = opens("emergency", true, false).toString();
-        does(neighbour, new DialogAction.Join(number, ""));
+        does(neighbour, new DialogAction.Join(number, "", false));
 
         assertThat(does(auntLi, new DialogAction.Prioritize(number, "今天一定要来"))).containsEntry("changed", "false");
         assertThat(does(neighbour, new DialogAction.LowerAlarm(number, "没事"))).containsEntry("changed", "false");

@@ -9,6 +9,7 @@ import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.command.FeatureQuestions;
 import org.bandeng.conversation.history.Transcript;
+import org.bandeng.dialog.RatingParser;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
@@ -36,8 +37,8 @@ class SituationLoader {
     private Mono<Situation> withClerk(Situation loaded, MessageContext context) {
         return Mono.justOrEmpty(lastSurvey(loaded.tickets())
                         .filter(any -> context.resident().isWithStaff()))
-                .flatMap(asked -> transcript.staffWroteSince(context.sender(), asked))
-                .map(wrote -> loaded.withSender(loaded.sender().withClerkSinceSurvey(wrote)))
+                .flatMap(asked -> transcript.lastStaffText(context.sender(), asked))
+                .map(text -> loaded.withSender(loaded.sender().withClerkSinceSurvey(!RatingParser.asksForOne(text))))
                 .defaultIfEmpty(loaded);
     }
 

@@ -94,6 +94,9 @@ public final class RatingParser {
     private static final TextPattern MISTAKE =
             TextPattern.compile("(?s)(?!.*[0-9]{4}).*(?:[按点打选看发搞弄][错反]|我(?:以为|当)|手滑|误会).*");
 
+    private static final TextPattern REQUEST =
+            TextPattern.compile("(?is)(?:打.?分|评个?[价分]|\\b(?:rate|rating)\\b)[^几多]{0,10}$");
+
     /** The longest wording with all its affixes. */
     private static final int LONGEST_SCORE = 19;
 
@@ -144,6 +147,11 @@ public final class RatingParser {
     /** Returns whether the words say in points, stars or a caption of the survey that they rate something. */
     public static boolean hasUnit(String words) {
         return UNIT.occursIn(words);
+    }
+
+    /** Returns whether a clerk's message ends by asking for a rating: 麻烦您打个分. */
+    public static boolean asksForOne(String words) {
+        return REQUEST.occursIn(words);
     }
 
     /** Returns the comment after the rating, or an empty string. */

@@ -53,7 +53,7 @@ public record Situation(
      *
      * @param staff whether the sender is a colleague, who may write about their work
      * @param withStaff whether staff have the conversation
-     * @param clerkSinceSurvey whether a clerk has written to the sender since the last survey that waits for a rating
+     * @param clerkSinceSurvey whether a clerk has written about something else since the last survey that waits for a rating
      */
     public record Sender(
             boolean staff, boolean withStaff, @With boolean clerkSinceSurvey) {

@@ -52,4 +52,16 @@ class RatingParserTest {
         assertThat(RatingParser.parse(words)).hasValue(score);
         assertThat(RatingParser.remark(words)).isEqualTo(comment);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "麻烦您打个分。, true",
+        "修好了，请评价一下，谢谢, true",
+        "Please rate the work, true",
+        "请问师傅给您留了几把钥匙？, false",
+        "先别打分，师傅留了几把钥匙？, false"
+    })
+    void aClerkMayAskForTheRating(String words, boolean asks) {
+        assertThat(RatingParser.asksForOne(words)).isEqualTo(asks);
+    }
 }

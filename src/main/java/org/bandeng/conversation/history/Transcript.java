@@ -268,4 +268,11 @@ public class Transcript {
         return UnitOfWork.withoutFlush(sql.queryFirst(Boolean.class, """
                 select exists (select 1 from message where resident_id = $1 and author = 'staff' and created_at >= $2)""", resident, since));
     }
+
+    /** Returns what staff have last written to the resident; empty if they have not since the given time. */
+    public Mono<String> lastStaffText(ResidentId resident, Instant since) {
+        return UnitOfWork.withoutFlush(sql.queryFirst(String.class, """
+                select coalesce(facts ->> 'text', content) from message
+                where resident_id = $1 and author = 'staff' and created_at >= $2 order by id desc limit 1""", resident, since));
+    }
 }

@@ -51,7 +51,7 @@ public enum Recognizer implements Coded {
     ANSWER(heard -> exact(heard.bareAnswer())),
     /** The message has only an emoticon, a link or a placeholder. */
     WORDLESS(heard -> exact(heard.wordless())),
-    /** The message is an English phrase for the status, for a person, or for a problem that remains. */
+    /** The message is an English phrase for the status, a person, a rating, the same place, a greeting or a problem that remains. */
     ENGLISH(heard -> exact(new EnglishPhrases(heard.situation(), heard.message()).read())),
     /** The learned model of the message's language guesses. Corrections by staff, or a language model, may replace its guess. */
     MODEL(heard -> LearnedInterpreter.shipped().read(heard.situation(), heard.message()));

@@ -67,10 +67,9 @@ english-places: |-
 
 # 说的是楼的哪一处：中文/英文说法。在楼外的不问单元；说是别处的，不用上一单的地点。
 english-spots: |-
-  别的地方/another building/other building/different building/another block/other block/another unit/other unit/somewhere else/elsewhere
-  路灯/street lamp/street lamps/street light/street lights/streetlight/streetlights
   楼道/stairs/stairwell/staircase/stairway/hallway/corridor/landing/lobby
   旁边/outside/in front of/behind/near/next to/beside/between/opposite/entrance of/by building/by block/by bldg/by the/path/road/fire lane/lawn/pavement/sidewalk/garden/parked
+  别的地方/another building/other building/different building/another block/other block/another unit/other unit/somewhere else/elsewhere
 
 # 报了危险以后每条回话的第一句，是模型照 emergency-cards.yaml 写的，没有医生、消防员看过。{phone} 是心理援助热线。
 english-danger-general: "Call now: 119 (fire), 120 (ambulance) or 110 (police). Get to a safe place and take no risks."

@@ -34,9 +34,7 @@ public record Plan(
         List<Result> results,
         @With Map<String, FoundAnswer> answers,
         @Nullable Subject subject,
-
         boolean suggestsOtherMatter,
-
         boolean english) {
 
     private static final int NOTED_READINGS = 3;

@@ -58,7 +58,6 @@ public class GeneralHandlers implements CommandHandlers {
 
     /** An open question for the new address ends too. */
     private Mono<TurnResult> moveAway(MessageContext context) {
-
         MessageContext after =
                 context.isAskedBy("address") ? context.with(context.before().withoutTop()) : context;
         return actions.execute(new DialogAction.MoveAway(), context)

@@ -5,11 +5,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.chinese.EnglishText;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.SubjectStack;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -38,26 +41,31 @@ public record EnglishPhrases(Situation situation, Message message) {
         List<String> said = words().without(message.text(), "score", "courtesy").words();
         List<String> captions = situation.texts().words("english-rating").words();
         List<KnownTicket> surveyed = situation.surveyed();
+        boolean answersSurvey = SubjectStack.of(situation, message).has(Subject.Kind.SURVEY)
+                && situation.questions().isEmpty()
+                && !AnswerPatterns.hasQuestionMark(message.text());
         return IntStream.rangeClosed(1, captions.size())
-                .filter(any -> surveyed.size() == 1 && situation.questions().isEmpty())
+                .filter(any -> answersSurvey && surveyed.size() == 1)
                 .filter(score -> EnglishText.of(captions.get(score - 1)).equals(EnglishText.of(message.text()))
                         || (said.equals(List.of(String.valueOf(score))) && words().has("score", message.text())))
                 .<Command>mapToObj(score -> new FollowUpCommand.Rate(surveyed.get(0), score, true, "", message.words()))
                 .findFirst();
     }
 
-    /** It answers a script's question for the place, or that of a receipt. */
+    /** It answers a script's question for the place, or that of a receipt. The room stays out, because the new report may be about a neighbour. */
     private Optional<Command> samePlace() {
         boolean asked = situation.isAsking(OpenQuestion.OfDialog::isForPlace);
         Optional<KnownTicket> unplaced = situation
                 .openTicketWithin(KnownTicket.ONE_TALK)
                 .filter(ticket -> ticket.isOwn()
                         && KnownPlace.of(message.reader(), ticket).isVague());
-        return situation.reported().stream()
-                .filter(ticket -> isOnly("same-place")
-                        && !KnownPlace.of(message.reader(), ticket).isVague())
+        return situation.ordinaryTickets().stream()
+                .filter(ticket -> ticket.isInTalk() && isOnly("same-place"))
+                .map(ticket -> KnownPlace.of(message.reader(), ticket))
+                .filter(known -> !known.isVague())
+                .flatMap(known -> Stream.ofNullable(known.place()))
                 .findFirst()
-                .map(ticket -> KnownPlace.locate(message.reader(), ticket, message.words()))
+                .map(place -> message.words().at(MessageReader.only(place, "")))
                 .flatMap(words -> asked
                         ? Optional.of(new DialogCommand.Answer(words))
                         : unplaced.map(ticket -> new FollowUpCommand.Relocate(ticket, words)));

@@ -43,9 +43,10 @@ record MoveAwayRule(Turn turn, Situation situation, Clause said, Decision decisi
                         .anyMatch(answer -> answer.question().continuous());
     }
 
-    /** The rules before this one have found what the words are about, whatever was guessed: a place, a duplicate, a number or a reason for haste. */
+    /** The decision has a fact for a ticket, such as a place or a reason for haste, and the words by themselves tell of no move. */
     private boolean statesFact() {
         return !hasSeveralParts()
+                && said.probability(Label::isMoveAway) < Thresholds.LIKELY
                 && (decision.has(
                                 FollowUpCommand.Relocate.class,
                                 FollowUpCommand.Merge.class,
@@ -64,7 +65,6 @@ record MoveAwayRule(Turn turn, Situation situation, Clause said, Decision decisi
 
     /** Words that may say more, but have no command of their own, reach a person. */
     private List<Command> otherMatters() {
-
         boolean saysMore = said.isQuestion() || said.statesFault() || !said.isChat();
         List<Command> kept = decision.commands().stream()
                 .filter(command -> isPersonal(command) || ((hasSeveralParts() || saysMore) && !isAboutMove(command)))

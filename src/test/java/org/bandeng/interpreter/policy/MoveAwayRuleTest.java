@@ -56,6 +56,16 @@ class MoveAwayRuleTest {
     }
 
     @Test
+    void aFormerAddressDoesNotLocateATicketUnasked() {
+        String unplaced = "'tickets':[{'ref':'t1','script':'lighting','words':'灯坏了','place':'','told':'2m'}]";
+
+        assertThat(ForcedReadings.of(unplaced, "我已经从5号楼2单元搬走了，不在这个小区住了").outcomes())
+                .filteredOn(outcome -> outcome.guess().equals("SetHome:away"))
+                .isNotEmpty()
+                .allMatch(outcome -> outcome.decision() instanceof Decision.Confirm);
+    }
+
+    @Test
     void aReportBesideTheMoveIsTaken() {
         assertThat(decide("", "我搬走了，3号楼2单元楼道灯坏了").has(DialogCommand.Start.class))
                 .isTrue();

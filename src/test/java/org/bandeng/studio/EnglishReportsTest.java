@@ -216,6 +216,15 @@ class EnglishReportsTest {
                 .containsExactly("幸福里3号楼2单元");
     }
 
+    @Test
+    void aQuestionBesideThePlaceReachesAPerson() {
+        talk.say("The tap leaks");
+        talk.say("building 5 unit 1 room 302. Can I get a parking permit?");
+
+        assertThat(talk.opened()).hasSize(1);
+        assertThat(talk.done).hasAtLeastOneElementOfType(DialogAction.HandOver.class);
+    }
+
     private static ForcedConversation with(String file, String text) {
         Map<String, String> texts = new HashMap<>(RELEASE.texts());
         texts.put(file, text);

@@ -32,7 +32,18 @@ record UnknownWords(Turn turn, Situation situation, Clause said, Decision decisi
         if (turn.isExact() || turn.withStaff() || situation.isInDanger() || decision.mayDecline()) {
             return decision;
         }
+        if (asksBesideAnswer()) {
+            return decision.withLast(GeneralCommand.PassOn.BESIDE_NOTE);
+        }
         return foreign && isUnread() ? inEnglishToo() : inChinese();
+    }
+
+    /** An answer keeps only the place, so a person reads an English question that no command has taken up. */
+    private boolean asksBesideAnswer() {
+        return turn.message().isEnglish()
+                && decision.only() instanceof DialogCommand.Answer
+                && said.parts().size() > 1
+                && said.isQuestion();
     }
 
     private boolean isUnread() {

@@ -75,6 +75,16 @@ public class ActivityRepository implements PersonalDataStore, ParticipationSourc
                 note);
     }
 
+    Mono<Activity> move(long id, String venue, Instant startsAt, Instant endsAt) {
+        return sql.queryFirst(
+                Activity.class,
+                "update activity set venue = $2, starts_at = $3, ends_at = $4 where id = $1 returning *",
+                id,
+                venue,
+                startsAt,
+                endsAt);
+    }
+
     /** Adds a line to the progress without telling anybody. */
     public Mono<Void> addProgress(long id, String note) {
         return sql.execute(

@@ -51,32 +51,58 @@ public class ActivityService implements JobHandler {
     /** Stores an activity and tells its {@link Audience}. */
     @Transactional
     public Mono<Activity> announce(Activity draft) {
-        require(
-                draft.kind() == Activity.Kind.DUTY
-                        ? !draft.endsAt().equals(draft.startsAt())
-                        : draft.endsAt().isAfter(draft.startsAt())
-                                && draft.endsAt().isAfter(clock.instant()),
-                "period",
-                "end");
+        requirePeriod(draft.kind(), draft.startsAt(), draft.endsAt());
         return activities.insert(draft, draft.startsAt(), draft.endsAt()).delayUntil(this::start);
     }
 
     private Mono<Void> start(Activity activity) {
-        Instant dayBefore = activity.startsAt().minus(Duration.ofDays(1));
         return audience.tell(activity, List.of(), notices.invitation(activity))
                 .then(
                         switch (activity.kind()) {
                             case DUTY -> scheduler.schedule(DutyService.REMINDER, activity.id(), clock.instant());
                             case WORKS ->
                                 scheduler.schedule(WorksService.INSPECTION, activity.id(), activity.startsAt());
-                            default ->
-                                scheduler
-                                        .schedule(END, activity.id(), activity.endsAt())
-                                        .then(
-                                                dayBefore.isAfter(clock.instant())
-                                                        ? scheduler.schedule(REMINDER, activity.id(), dayBefore)
-                                                        : Mono.empty());
+                            default -> scheduleEvent(activity);
                         });
+    }
+
+    private Mono<Void> scheduleEvent(Activity event) {
+        Instant dayBefore = event.startsAt().minus(Duration.ofDays(1));
+        return scheduler
+                .schedule(END, event.id(), event.endsAt())
+                .then(
+                        dayBefore.isAfter(clock.instant())
+                                ? scheduler.schedule(REMINDER, event.id(), dayBefore)
+                                : scheduler.cancel(REMINDER, event.id()));
+    }
+
+    /** Changes the time or the place. Those who take part are told what has changed, and everybody near works. */
+    @Transactional
+    public Mono<Void> move(long id, String venue, Instant startsAt, Instant endsAt) {
+        return lock(id).doOnNext(before -> requirePeriod(before.kind(), startsAt, endsAt))
+                .flatMap(before -> activities.move(id, venue, startsAt, endsAt).flatMap(after -> {
+                    String time = notices.time(after).equals(notices.time(before)) ? "" : notices.time(after);
+                    String place = venue.equals(before.venue()) ? "" : venue;
+                    if (time.isEmpty() && place.isEmpty()) {
+                        return Mono.empty();
+                    }
+                    boolean works = after.kind() == Activity.Kind.WORKS;
+                    Notice changed = notices.notice("activity-changed", after)
+                            .with("text", time)
+                            .with("note", place)
+                            .asking(ChatQuestion.of(ChatQuestion.Type.NONE, ActivityNotices.SIGN_UP, id));
+                    return notifications
+                            .withdraw(REMINDER, id)
+                            .then(works || after.kind() == Activity.Kind.DUTY ? Mono.empty() : scheduleEvent(after))
+                            .then(tell(after, changed, works));
+                }));
+    }
+
+    private void requirePeriod(Activity.Kind kind, Instant start, Instant end) {
+        require(
+                kind == Activity.Kind.DUTY ? !end.equals(start) : end.isAfter(start) && end.isAfter(clock.instant()),
+                "period",
+                "end");
     }
     /** Signs somebody up, or puts them on the waiting list; empty if the activity is over or has no such slot. */
     @Transactional
@@ -194,6 +220,7 @@ public class ActivityService implements JobHandler {
                         .concatMap(tickets::byNumber)
                         .concatMap(tickets::reportersOf))
                 .collectList()
+                .map(involved -> involved.stream().distinct().toList())
                 .flatMap(involved ->
                         everybody ? audience.tell(activity, involved, notice) : notifications.send(involved, notice));
     }

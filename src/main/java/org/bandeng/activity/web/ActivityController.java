@@ -2,6 +2,7 @@ package org.bandeng.activity.web;
 
 import static org.bandeng.data.ValidationException.require;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -58,6 +59,7 @@ class ActivityController {
     private final PublicAddress address;
     private final Times times;
     private final Remarks remarks;
+    private final Clock clock;
 
     @ModelAttribute("activity")
     Mono<Activity> activity(@PathVariable long id, Form form, HttpMethod method) {
@@ -73,6 +75,8 @@ class ActivityController {
         boolean own = form.scope().contains(activity.placeId());
         model.addAttribute("editable", form.user().isDispatcher() && own)
                 .addAttribute("when", notices.time(activity))
+                .addAttribute("start", new ActivityTimes(activity.kind(), clock).show(activity.startsAt()))
+                .addAttribute("end", new ActivityTimes(activity.kind(), clock).show(activity.endsAt()))
                 .addAttribute("reach", invitations.reachOfActivity(activity.id()))
                 .addAttribute("publicAddress", address.get().orElse(null))
                 .addAttribute("signUps", activities.signUps(activity.id()).filter(each -> own))
@@ -168,6 +172,13 @@ class ActivityController {
                 : null;
         require(end == null || end.isAfter(activity.startsAt()) && end.isAfter(times.now()), "period", "end");
         return after(service.progress(activity.id(), form.text("note", 200), end), activity);
+    }
+
+    @PostMapping("/time-and-place")
+    Mono<String> move(Activity activity, Form form) {
+        ActivityTimes fields = new ActivityTimes(activity.kind(), clock);
+        return after(
+                service.move(activity.id(), form.text("venue", 40), fields.start(form), fields.end(form)), activity);
     }
 
     @PostMapping("/result")

@@ -4,10 +4,6 @@ import static org.bandeng.data.ValidationException.require;
 
 import java.time.Clock;
 import java.time.DayOfWeek;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,8 +104,8 @@ class ActivityListController implements TicketPanel {
                 form.optional("description", 300),
                 place == null ? null : place.id(),
                 form.text("venue", 40),
-                time(kind, form, "start", 8),
-                time(kind, form, "end", 21),
+                new ActivityTimes(kind, clock).start(form),
+                new ActivityTimes(kind, clock).end(form),
                 form.user().id(),
                 List.copyOf(slots.keySet()),
                 List.copyOf(slots.values()),
@@ -138,16 +134,6 @@ class ActivityListController implements TicketPanel {
                         slot.group(1),
                         slot.group(2) == null ? form.number("capacity") : Integer.parseInt(slot.group(2))));
         return slots.isEmpty() ? Map.of("", form.number("capacity")) : slots;
-    }
-    /** A duty list has times without days, and works have days without times. */
-    private Instant time(Activity.Kind kind, Form form, String field, int hour) {
-        LocalDateTime time =
-                switch (kind) {
-                    case DUTY -> LocalDate.now(clock).atTime(form.<LocalTime>parsed(field, LocalTime::parse));
-                    case WORKS -> form.parsed(field, LocalDate::parse).atTime(hour, 0);
-                    default -> form.parsed(field, LocalDateTime::parse);
-                };
-        return time.atZone(clock.getZone()).toInstant();
     }
 
     @Override

@@ -3,7 +3,12 @@
 # -options 结尾的是可以点的答案，一行一个，顺序不能改；/ 后面是居民可能打的别的说法。
 
 # 每个议题最多通知三次：问什么、定了什么、办得怎么样。
+# 改了时间或者地点，这两行填进邀请的 {text}；没有改的那一行不发。
+meeting-changed: |-
+  时间改了，原来的{time}不算了。
+  地点改了，不在{place}了。
 topic-meeting: |-
+  {text}
   {name}请您来商量：{title}
   {time}，{place}。能来的话，请回复“我来开会”。
   <a href="{page}">来不了，点这里说说您的意见</a>
@@ -225,14 +230,18 @@ negotiation-open: |-
   {time}在{place}见面。
   {list}
   有什么情况、什么方案，直接跟我说。只有主持的人看得到，给对方看之前我会先问您。回复“协商”看到哪一步。
-negotiation-member: 您参加了{name}：{title}。有什么诉求请直接说，主持人看得到，不显示是谁说的。以后还想说，先回复“协商”。
+negotiation-member: 您参加了{name}：{title}。有什么诉求请直接说，主持人看得到，不显示是谁说的。协商期间您说的话都只给主持人；要报修，说完再回复“别的事”。
 negotiation-adviser: |-
   请您指导的{name}：{title}。有什么意见请直接说，主持人看得到。
   <a href="{page}">点这里看各方的方案</a>
 negotiation-invited: |-
   社区想请您指导一次{name}。回复“协商”查看。
   {time}在{place}见面。
-negotiation-meeting: "{name}“{title}”约在{time}，{place}，请您来。"
+negotiation-meeting: |-
+  {text}
+  {name}“{title}”约在{time}，{place}，请您来。
+# 结案时写在相关工单上，居民看得到。
+negotiation-ticket-result: 这件事经过调解，已经结案
 negotiation-code-used: 这个码已经用过了，或者协商已经结束。请找给您码的工作人员。
 negotiation-danger: 要是眼下有危险，别等，马上打 110 或 120。
 negotiation-stated: |-

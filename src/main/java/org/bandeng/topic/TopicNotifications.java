@@ -76,6 +76,18 @@ public class TopicNotifications {
                                 .orElse(""));
         return topic.closed() ? notice.asConfidential() : notice;
     }
+    /** The invitation to a meeting. If it was set before, it begins with what has changed. */
+    Notice meeting(Topic before, Topic topic) {
+        Instant former = before.awaitsMeeting(clock.instant()) ? before.meetingAt() : null;
+        String changes = former == null
+                ? ""
+                : notifications.text(Notice.of("meeting-changed")
+                        .with("time", former.equals(topic.meetingAt()) ? "" : format(former))
+                        .with("place", before.venue().equals(topic.venue()) ? "" : before.venue()));
+        return notice(topic.closed() ? "negotiation-meeting" : "topic-meeting", topic)
+                .with("text", changes);
+    }
+
     /** The notice that asks a poll's question. */
     public Notice question(Topic topic, Poll poll) {
         String rules = notifications.text(

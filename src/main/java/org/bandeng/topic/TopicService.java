@@ -99,14 +99,18 @@ public class TopicService implements JobHandler {
             boolean moved = meeting != null
                     && !(meeting.at().equals(before.meetingAt())
                             && meeting.venue().equals(before.venue()));
-            return (moved ? setMeeting(id, Objects.requireNonNull(meeting)) : Mono.just(before))
+            return (moved
+                            ? setMeeting(
+                                    before,
+                                    Objects.requireNonNull(meeting),
+                                    draft != null && draft.audience() != Poll.Audience.MEETING)
+                            : Mono.just(before))
                     .flatMap(topic -> Mono.justOrEmpty(draft)
                             .flatMap(poll -> pollService.open(id, poll))
                             .delayUntil(poll -> scheduler.schedule(CLOSE_POLL, poll.id(), poll.closesAt()))
                             .filter(poll -> poll.audience() != Poll.Audience.MEETING)
                             .map(poll -> notices.question(topic, poll))
-                            .switchIfEmpty(Mono.just(notices.notice(
-                                                    topic.closed() ? "negotiation-meeting" : "topic-meeting", topic)
+                            .switchIfEmpty(Mono.just(notices.meeting(before, topic)
                                             .asking(ChatQuestion.opinion(
                                                     topic.closed()
                                                             ? NegotiationService.NEWS
@@ -121,14 +125,14 @@ public class TopicService implements JobHandler {
      * A promise to come holds only for the time and place that it was given for. Those who gave one hear of the change even if the
      * topic's notifications are used up, or they would go there for nothing.
      */
-    private Mono<Topic> setMeeting(long id, Topic.Meeting meeting) {
-        return topics.setMeeting(id, meeting).delayUntil(topic -> participants
-                .excuseAll(id)
+    private Mono<Topic> setMeeting(Topic before, Topic.Meeting meeting, boolean withPoll) {
+        return topics.setMeeting(before.id(), meeting).delayUntil(topic -> participants
+                .excuseAll(before.id())
                 .collectList()
-                .filter(expected -> !topic.mayNotify() && topic.awaitsMeeting(clock.instant()))
+                .filter(expected -> (!topic.mayNotify() || withPoll) && topic.awaitsMeeting(clock.instant()))
                 .flatMap(expected -> notifications.send(
                         Flux.fromIterable(expected),
-                        notices.notice("topic-meeting", topic).expiringAt(meeting.at()))));
+                        notices.meeting(before, topic).expiringAt(meeting.at()))));
     }
 
     /** Makes a proposal public as it is. Any other topic stays unchanged. */
@@ -266,14 +270,19 @@ public class TopicService implements JobHandler {
     /**
      * Publishes the result.
      *
-     * @param solved those of its reports that the convenor says are solved; no other ticket changes
+     * @param solved those of its reports that the convenor says are solved; a mediation resolves all of its tickets
      */
     @Transactional
     public Mono<Void> finish(long id, String result, List<Long> solved, StaffId staff) {
-        return topics.reports(id)
-                .filter(number -> solved.contains(number.value()))
-                .collectList()
-                .flatMap(numbers -> plannedTickets.resolve(numbers, staff, result))
+        return topics.find(id)
+                .flatMap(topic -> topics.reports(id)
+                        .filter(number -> topic.closed() || solved.contains(number.value()))
+                        .collectList()
+                        // The result of a mediation is confidential.
+                        .flatMap(numbers -> plannedTickets.resolve(
+                                numbers,
+                                staff,
+                                topic.closed() ? notifications.text(Notice.of("negotiation-ticket-result")) : result)))
                 .then(topics.lock(id, OPEN, DECIDED))
                 .flatMap(topic -> end(topic, DONE, result))
                 .flatMap(topic -> topic.closed() ? Mono.empty() : notices.announce(topic, notices.status(topic)));

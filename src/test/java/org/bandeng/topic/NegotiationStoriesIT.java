@@ -9,6 +9,7 @@ import org.bandeng.TownStories;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketNumber;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,38 @@ class NegotiationStoriesIT extends TownStories {
         sends(topic, "/terms/signed");
         hears(cleaner, "每月涨400，另发高温补贴");
         assertFewForms();
+    }
+
+    @Test
+    void everyDemandOfAMemberStaysAnonymous() throws Exception {
+        String topic = sends("/inbox/topics", "/closed", "forum=集体协商", "title=保洁员的工资", "parties=工会\n公司", "members=职工");
+        TestResident cleaner = joins(topic, "职工");
+
+        for (String demand : List.of("夏天想要高温补贴", "还有休息室的空调坏了半年没人修", "3号楼2单元楼道灯坏了，早班摸黑扫地")) {
+            assertThat(cleaner.says(demand)).contains("只有主持的人看得到");
+            assertThat(page(topic).text()).contains(demand);
+            assertThat(page("/inbox/residents/" + idOf(cleaner)).text()).doesNotContain(demand);
+            clock.goOn(Duration.ofDays(2));
+        }
+
+        assertThat(program.rows("select 1 from ticket")).isEmpty();
+        assertThat(program.rows("select 1 from message where unread_by is not null"))
+                .isEmpty();
+    }
+
+    @Test
+    void finishingAMediationResolvesItsTicketWithoutItsWords() throws Exception {
+        TestResident reporter = TestResident.of(program);
+        TicketNumber dispute = reporter.reports("3号楼2单元楼上半夜装修太吵了");
+        String topic = sends("/inbox/topics", "/closed", "title=装修噪音", "parties=楼上\n楼下", "tickets=" + dispute);
+        sends(topic, "/terms", "terms=赔两千");
+        sends(topic, "/terms/signed");
+        sends(topic, "/terms/signed");
+
+        sends(topic, "/result", "result=两千已付清");
+
+        assertThat(ticket(dispute).status().isOpen()).isFalse();
+        assertThat(hears(reporter, "已经结案")).doesNotContain("两千");
     }
 
     @Test

@@ -93,7 +93,10 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
         if (participant.role() != PARTY) {
             return Mono.just(
                     notices.notice(participant.role() == MEMBER ? "negotiation-member" : "negotiation-adviser", topic)
-                            .asking(ChatQuestion.of(TEXT, STATEMENT, topic.id())));
+                            .asking(
+                                    participant.role() == MEMBER
+                                            ? listening(topic)
+                                            : ChatQuestion.of(TEXT, STATEMENT, topic.id())));
         }
         return statements.withOffers("negotiation-open", topic).map(notice -> notice.with("text", participant.name())
                 .asking(listening(topic)));
@@ -116,14 +119,23 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
 
     private Mono<Notice> state(Arguments arguments, MessageContext context) {
         String words = arguments.words();
-        if (context.isReport(words) && words.matches("[^我他她赔]*(?:号楼|单元|楼道|电梯|路灯)[^我他她赔]*")) {
-            return Mono.just(Notice.of("answer-not-meant").with(ChatCommand.FORWARD, words));
-        }
-        return topics.find(arguments.number())
-                .filter(topic -> topic.closed()
-                        && (topic.status() == Topic.Status.OPEN
-                                || topic.isActive() && !arguments.comment().isEmpty()))
-                .flatMap(topic -> statements.take(topic, words, context));
+        boolean repair = context.isReport(words) && words.matches("[^我他她赔]*(?:号楼|单元|楼道|电梯|路灯)[^我他她赔]*");
+        // A ticket would show who a member is, so only their own 别的事 makes one of their words.
+        return participants
+                .find(arguments.number(), context.sender())
+                .filter(author -> author.role() == MEMBER)
+                .hasElement()
+                .flatMap(anonymous -> repair && !anonymous
+                        ? Mono.just(Notice.of("answer-not-meant").with(ChatCommand.FORWARD, words))
+                        : topics.find(arguments.number())
+                                .filter(topic -> topic.closed()
+                                        && (topic.status() == Topic.Status.OPEN
+                                                || (topic.isActive()
+                                                        && (anonymous
+                                                                || !arguments
+                                                                        .comment()
+                                                                        .isEmpty()))))
+                                .flatMap(topic -> statements.take(topic, words, context)));
     }
 
     private Mono<Notice> share(Arguments arguments, MessageContext context) {

@@ -55,7 +55,10 @@ class PartyStatements {
         return participants
                 .find(topic.id(), context.sender())
                 .filter(any -> topic.closed() && (topic.isActive() || topic.status() == Topic.Status.DONE))
-                .flatMap(author -> remarks.queue(topic.subject(), topic.convenorId(), context)
+                // A conversation in the mediator's queue would show who a member is.
+                .flatMap(author -> (author.role() == Participant.Role.MEMBER
+                                ? Mono.<Void>empty()
+                                : remarks.queue(topic.subject(), topic.convenorId(), context))
                         .then(alertMediator(topic, context))
                         .then(topics.addEntry(
                                 topic.id(),

@@ -34,7 +34,7 @@ steps:
       - work: accept
       - when: done
         then:
-          - say: 接单了，编号 {ticket.number}，最晚{ticket.due}办好，我这就告诉居民。办完回复“办结”。
+          - say: 接单了，编号 {ticket.number}（{ticket.title}），最晚{ticket.due}办好，我这就告诉居民。办完跟我说一声。
         otherwise:
           - say: 这一单现在不能接：{ticket.line}
       - end:
@@ -43,7 +43,7 @@ steps:
       - work: start
       - when: done
         then:
-          - say: 好的，编号 {ticket.number} 记为正在处理，辛苦您。
+          - say: 好的，编号 {ticket.number}（{ticket.title}）记为正在处理，辛苦您。
         otherwise:
           - say: 这一单现在不能这样办：{ticket.line}
       - end:

@@ -41,6 +41,29 @@ activity-cancel: |-
   您哪一个去不了？回个数字就行。
   {options}
 activity-signed-off: “{title}”的报名取消了，谢谢您告诉我。又能来了就回复“活动”。
+activity-slot-given-up: “{title}”的{text}给您取消了，别的项目照旧。
+# 居民说到自己报的活动、值的班：话转给组织的人，名额不动，问一句再取消。
+activity-absent: 您的话转给组织的人了。“{title}”{text}（{time}）您是去不了了吗？去不了请回复“是”，照常去请回复“不是”。
+activity-absent-options: |-
+  去不了/是/是的/是啊/对/对的/嗯/嗯嗯/好/好的/不去了/取消/取消吧
+  照常去/不是/不对/不/照常/照旧/还去/能去/不取消
+activity-noted: |-
+  您的话转给“{title}”组织的人了，要答复会在这里回您。
+  您的安排没有动：{text} {time}，{place}。去不了的话，回复“去不了”。
+activity-noted-options: |-
+  去不了/不去了/来不了/取消
+  照常去/照常/照旧/还去/能去
+activity-unchanged: 好的，“{title}”照旧，没有改动。
+activity-arrived: 您是到“{title}”现场了吗？到了请回复“是”，我给您签到。
+activity-arrived-options: |-
+  到了/是/是的/对/嗯
+  还没到/不是/还没/没有
+# 没有改的那一行不发。
+activity-changed: |-
+  “{title}”有改动，请留意：
+  时间改到{text}。
+  地点改到{note}。
+  现在是：{time}，{place}。去不了就跟我说一声。
 activity-signed-in: 签到了，欢迎您来{title}。
 activity-not-now: 这个活动现在不在签到的时间。
 activity-rating: 谢谢您来{title}。这次怎么样？回复 1 到 5 的数字，5 是非常满意。
@@ -88,7 +111,15 @@ duty-roster: |-
   {due}还没有人，您能替就说“我来”。
   哪天去不了，说上日子，例如“下周三去不了”。
 duty-nobody: 还没有人
-duty-member-left: "{name}退出了“{title}”，那几天的班空出来了，请您另找一位。"
+duty-member-left: "{name}退出了“{title}”每{text}的班，这一天空出来了，请您另找一位。"
+duty-leave-confirm: |-
+  “{title}”每{text}的班，您以后都不值了，对吗？
+  每{note}的班照旧。
+  对请回复“是”，不对请回复“不是”。您的话我也转给组织的人了。
+duty-leave-confirm-options: |-
+  不值了/是/是的/是啊/对/对的/嗯/嗯嗯/好/好的/退出
+  还值/不是/不对/不/照旧/照常
+duty-days-left: 好的，“{title}”每{text}的班不排您了，每{note}照旧。
 duty-left: 好的，您退出轮值了。谢谢您这段时间的照看。
 
 announcement: |-

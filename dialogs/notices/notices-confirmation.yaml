@@ -66,7 +66,7 @@ danger-denied-crisis: 好的，谢谢您告诉我。哪天心里难受，不用�
 danger-numbers: 119、120 或 110
 # 同一个问题最多问两遍。还没有回答就不再问，说下面的话：没登记的照样登记，登记过的不变。
 unanswered: 没听准您的意思，登记的事先不改，照常办。要找工作人员，请回复“人工”。
-unanswered-work: 没听准您的意思，这一单先不动。办好了回复“办结”，要记一句回复“写进展”。
+unanswered-work: 没听准您的意思，这一单先不动。办好了再跟我说一声。
 still-danger-unanswered: 还按紧急情况办。真没事了，请回复“没有危险”。
 danger-unanswered: 有危险请马上打 {phone}。要我叫人，请回复“救命”。
 danger-unanswered-crisis: 心里难受，不用一个人扛，可以打心理援助热线 {phone}，也可以回复“人工”找我们聊聊。有生命危险请打 120 或 110。
@@ -78,20 +78,36 @@ work-danger-unanswered: |-
   还没有按紧急情况开单，对话在收件箱里。
 danger-no-home: 没有登记
 # 选好几件里的全部。
-all-words: 都撤/都撤了/都撤回/全撤/全撤了/全部撤回/全部/都是/全都是/都取消/全部取消/都不要了/都不用了/两个都撤/两个都是/两个都不用了/两个都取消/三个都撤/都好了/都解决了
+all-words: 都撤/都撤了/都撤回/全撤/全撤了/全部撤回/全部/都是/全都是/都取消/全部取消/都不要了/都不用了/两个都撤/两个都是/两个都不用了/两个都取消/三个都撤/都好了/都解决了/都办结/都接
 # 办单的人用自己的话说的，先问一句再办。
-work-ask: 编号 {ticket.number}（{ticket.title}）要{name}吗？您这句话会写在单上{note}。要请回复“是”，不要请回复“不是”。
-work-words: 要/办结
-work-denied: 好的，这一单不动。要记一句进展，回复“写进展”。
-work-unclear: 这句话我没拿准是要办什么。回复“我的任务”看手上的单；办好了回复“办结”，要记一句回复“写进展”。
+# 猜到同事要办的一步，先问一句。{title} 是编号、地点和毛病，{name} 是下面的 work-action-，{note} 是 work-confirm-told。
+work-job: 编号 {ticket.number}（{ticket.place}，{summary}）
+work-ask: "{title}要{name}吗？{note}要请回复“是”，不要请回复“不是”。"
+work-confirm-which: |-
+  要{name}的是哪一单？回复前面的数字就行。{note}
+  {list}
+work-confirm-all: |-
+  这几单都要{name}吗？{note}都是请回复“是”，只是其中几单就回复前面的数字。
+  {list}
+work-confirm-told: 居民会看到“{text}”。
+# 同事的话不便给居民看时，居民看到的是这几句。
+work-told-resolve: 已经处理好了
+work-told-wait-resident: 要先跟您联系上
+work-told-wait-parts: 配件还没到
+work-told-wait-office: 要等那边先处理
+work-words: 要/要的/办结/结/结吧/结了/结了吧/结单/退吧/转吧/报吧/上报
+work-denied: 好的，这一单不动。说的要是别的单，带上楼号或者是什么东西，再说一遍就行。
+work-passed-to-office: 这个我答不上来，已经转给办公室的同事，他们看到后会在这里回复您。
+work-action-accept: 接
+work-action-start: 记成“正在处理”
+work-action-explain: 按“办不了”结单，跟居民说明原因
+work-action-hand-over: 照您说的转给同事
+work-action-escalate: 报给上一级另外安排人
 work-action-resolve: 办结
-work-action-explain: 按“办不了”跟居民说明
 work-action-decline: 退回
-work-action-hand-over: 转给别人
 work-action-wait-resident: 记成“等居民”
 work-action-wait-parts: 记成“等配件”
 work-action-wait-office: 记成“等别的单位”
-work-action-public: ，居民看得到
 
 # 同事随口说的话记成内部备注。“转给居民{number}”是固定的说法，在微信里能点，请不要改。
 noted-internally: 记在编号 {ticket.number}（{ticket.title}）上了，只有同事看得到。要让居民也看到这句话，回复“转给居民{number}”。

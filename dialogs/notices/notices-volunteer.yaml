@@ -3,6 +3,15 @@
 volunteer-skills: 谢谢您！您会点什么，什么时候有空？例如：修家电，周末有空。
 volunteer-offered: 记下了：{text}。工作人员核实以后，有合适的事先问您，接不接都行。不想参加了就说“退出志愿者”。
 volunteer-left: 好的，以后不问您了。谢谢您帮过的忙。
+volunteer-join: 您是想登记成志愿者吗？我会记下“{text}”。是的话请回复“是”。
+volunteer-leave-confirm: 您是以后都不做志愿者了吗？是请回复“是”，还做请回复“不是”。
+volunteer-leave-confirm-options: |-
+  不做了/是/是的/对/对的/嗯/退出
+  还做/不是/不对/不
+volunteer-unchanged: 好的，没有改动。
+volunteer-task-noted: |-
+  记到工单上了，经办的同事看得到：{title}（编号 {number}），{place}。
+  要是已经好了，回一句“做完了”；没弄成就说“有问题”。
 volunteer-nothing: 现在没有请您帮忙的事。想帮邻居，就说“我想当志愿者”。
 volunteer-request: |-
   有位邻居需要帮忙：{title}

@@ -120,7 +120,7 @@ referral:
 activity-reminder:
   template: sandbox-activity
   channel: template
-  for: [activity-reminder, activity-moved-up, duty-reminder]
+  for: [activity-reminder, activity-moved-up, activity-changed, duty-reminder]
   fields:
     character_string1: "{number}"
     thing2: "{title}"

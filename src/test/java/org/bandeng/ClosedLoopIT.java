@@ -320,10 +320,10 @@ class ClosedLoopIT {
     }
 
     @Test
-    void aStewardMustAcceptATicketBeforeResolvingIt() {
+    void resolvingATicketAcceptsIt() {
         TicketNumber number = noise();
 
-        assertThat(stewardChen.says("办结 " + number + " 说好了")).contains("先回复“接单 " + number + "”");
+        assertThat(stewardChen.says("办结 " + number + " 说好了")).contains("办结了");
     }
 
     @Test

@@ -98,11 +98,25 @@ public class DutyService implements JobHandler {
                         && shift.status() != Shift.Status.VACANT
                         && Objects.equals(shift.residentId(), signUp.residentId())
                         && shift.name().equals(signUp.name()))
+                .filterWhen(shift -> isGivenUpWith(signUp, duty, shift))
                 .concatMap(shift -> giveUp(duty, shift))
                 .then(notifications.sendToStaff(
                         duty.organizerId(),
-                        notices.notice("duty-member-left", duty).naming(signUp.residentId(), signUp.name())))
+                        notices.notice("duty-member-left", duty)
+                                .with("text", duty.slot(signUp.slot()))
+                                .naming(signUp.residentId(), signUp.name())))
                 .then();
+    }
+
+    /** Somebody who keeps another weekday also keeps its shifts, and those for which they stand in. */
+    private Mono<Boolean> isGivenUpWith(SignUp signUp, Activity duty, Shift shift) {
+        return duty.slot(signUp.slot()).equals(ChineseDates.format(shift.day().getDayOfWeek()))
+                ? Mono.just(true)
+                : activities
+                        .signUps(duty.id())
+                        .all(other -> other.id() == signUp.id()
+                                || !Objects.equals(other.residentId(), signUp.residentId())
+                                || !other.name().equals(signUp.name()));
     }
 
     /** Takes a day off the list. Nobody is reminded of it or asked to stand in. */

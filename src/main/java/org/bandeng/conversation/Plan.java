@@ -83,11 +83,14 @@ public record Plan(
                                         .isChinese()));
     }
 
-    /** Returns the decision that will most likely run. Few questions turn out to be about an earlier topic. */
+    /** Returns the decision that will most likely run. Few messages turn out to be about an earlier topic, an activity or a task. */
     public Decision likely() {
         return decisions().stream()
-                .filter(decision -> decision.each(GeneralCommand.Feature.class)
-                        .noneMatch(feature -> feature.name().equals(GeneralCommand.Feature.EARLIER_TOPIC)))
+                .filter(decision -> decision.each(GeneralCommand.Feature.class).noneMatch(feature -> List.of(
+                                GeneralCommand.Feature.EARLIER_TOPIC,
+                                GeneralCommand.Feature.OWN_PLACE,
+                                GeneralCommand.Feature.OWN_TASK)
+                        .contains(feature.name())))
                 .findFirst()
                 .orElseThrow();
     }

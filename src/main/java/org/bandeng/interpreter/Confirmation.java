@@ -14,14 +14,16 @@ import org.bandeng.dialog.NotificationTexts;
  * @param tickets the numbers of the tickets in question, in the order in which they were listed
  * @param words the message that led to the guess
  * @param messageId that message's id in the transcript
- * @param detail the assignee's action, the number to call in danger, or the new place; empty for the other kinds
+ * @param detail the assignee's action, the number to call in danger, or the new place;  empty for the other kinds
+ * @param told what the resident will read of an assignee's words; empty for the other kinds
  */
 public record Confirmation(
         Kind kind,
         @With List<String> tickets,
         @With String words,
         @With long messageId,
-        String detail) {
+        String detail,
+        String told) {
 
     /** After this time, a yes is probably about something else. */
     public static final Duration LIFE = Duration.ofHours(3);
@@ -30,6 +32,11 @@ public record Confirmation(
         tickets = List.copyOf(tickets);
         // Missing in states that an earlier version stored.
         detail = Objects.requireNonNullElse(detail, "");
+        told = Objects.requireNonNullElse(told, "");
+    }
+
+    public Confirmation(Kind kind, List<String> tickets, String words, long messageId, String detail) {
+        this(kind, tickets, words, messageId, detail, "");
     }
 
     /** What the resident is asked. The code is the prefix of the texts in {@code notices-confirmation.yaml}. */

@@ -83,6 +83,9 @@ public record KnownTicket(
         THEIRS,
         /** We did. It has reached the sender, who has written nothing since. */
         OURS,
+        /** Likewise, and the message has its assignee's own words, who may wait for an answer. */
+        ASSIGNEES,
+
         /** We did, but it has not reached the sender, or they have gone on to something else. */
         PAST
     }
@@ -146,6 +149,10 @@ public record KnownTicket(
 
     public boolean isOwn() {
         return relation == Relation.OWN;
+    }
+
+    public boolean isOpenJob() {
+        return isAssigned() && isOpen();
     }
 
     public boolean isAssigned() {

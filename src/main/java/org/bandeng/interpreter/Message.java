@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Markup;
 import org.bandeng.chinese.MessageText;
 import org.bandeng.community.Place;
@@ -79,6 +81,14 @@ public final class Message {
     /** Returns the normalized text with its names. */
     public String written() {
         return unmasked(text);
+    }
+
+    /** Returns the words without their addresses, numbers and punctuation, which leaves what a report is about. */
+    public String withoutAddress() {
+        return unmasked(analyses()
+                .withoutAddress(Clauses.itemized(text).stream()
+                        .filter(clause -> analyses().personalData(clause).isEmpty())
+                        .collect(Collectors.joining("，"))));
     }
 
     /** Returns a text, a command or a decision with the names put back. */

@@ -138,10 +138,7 @@ public record Situation(
 
     /** Returns it as if the sender had reported nothing, unless their emergency is open. */
     public Situation withoutReports() {
-        return emergency != null
-                ? this
-                : withTickets(tickets.stream().filter(KnownTicket::isAssigned).toList())
-                        .withLatest(null);
+        return emergency != null ? this : withTickets(jobs()).withLatest(null);
     }
 
     private static OpenQuestion changed(OpenQuestion question, UnaryOperator<String> change) {
@@ -249,6 +246,11 @@ public record Situation(
         return tickets.isEmpty()
                 ? tickets
                 : tickets.stream().filter(ticket -> !ticket.isAssigned()).toList();
+    }
+
+    /** Returns a colleague's open jobs and those that they have lately resolved, latest first. */
+    public List<KnownTicket> jobs() {
+        return tickets.stream().filter(KnownTicket::isAssigned).toList();
     }
 
     /** Returns the tickets that wait for the sender's rating. */

@@ -17,7 +17,7 @@ public sealed interface Subject {
     enum Kind implements Coded {
         /** An emergency that the sender has reported in the last hours, and has not called off. */
         ALARM,
-        /** A job about which the bot has just asked its assignee. */
+        /** The job that a colleague has last written or heard about within a day, or has just closed. */
         JOB,
         /** The conversation that a clerk has taken over. The bot answers only what needs no clerk. */
         CLERK,
@@ -40,8 +40,16 @@ public sealed interface Subject {
         return false;
     }
 
-    /** An alarm, a job or a clerk's conversation, of which the situation knows the rest. */
+    /** An alarm, a question about a job or a clerk's conversation, of which the situation knows the rest. */
     record OfKind(Kind kind) implements Subject {}
+
+    /** A colleague's job. */
+    record OfJob(KnownTicket job) implements Subject {
+        @Override
+        public Kind kind() {
+            return Kind.JOB;
+        }
+    }
 
     /** The report that is being taken. */
     record OfReport(OpenQuestion.OfDialog asked, boolean ours) implements Subject {

@@ -1,5 +1,6 @@
 package org.bandeng.interpreter;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -8,7 +9,7 @@ import org.bandeng.notification.ChatQuestion;
 /** What is going on with a person, the subject that comes first on top. */
 public record SubjectStack(List<Subject> all) {
 
-    /** Works the subjects out. Of a ticket and a feature's message, the later one comes first. */
+    /** Works the subjects out. Of a job, a ticket and a feature's message, the later one comes first. */
     public static SubjectStack of(Situation situation, Message message) {
         Optional<Situation.Latest> latest = Optional.ofNullable(situation.latest())
                 .filter(last -> last.age().compareTo(last.ours() ? Subject.OURS : Subject.GAP) <= 0);
@@ -17,13 +18,22 @@ public record SubjectStack(List<Subject> all) {
                         ticket.filter(about -> comesFirst(about, last, message)).isEmpty())
                 .flatMap(last ->
                         Optional.ofNullable(last.question()).map(asked -> new Subject.OfFeature(asked, last.ours())));
+        Optional<Subject> job = job(situation).filter(about -> !situation.isAskedBy("work"));
+        Duration since = job.map(about -> ((Subject.OfJob) about).job().told()).orElse(Duration.ZERO);
+        boolean jobFirst = ticket.filter(about -> about.ticket().told().compareTo(since) < 0)
+                        .isEmpty()
+                && feature.flatMap(any -> latest)
+                        .filter(last -> last.age().compareTo(since) < 0)
+                        .isEmpty();
         return new SubjectStack(Stream.of(
                         when(situation.isInDanger() || situation.isAskedBy("emergency"), Subject.Kind.ALARM),
                         when(situation.isAskedBy("work"), Subject.Kind.JOB),
                         when(situation.sender().withStaff(), Subject.Kind.CLERK),
                         report(situation),
+                        job.filter(any -> jobFirst),
                         feature,
-                        ticket)
+                        ticket,
+                        job.filter(any -> !jobFirst))
                 .<Subject>flatMap(Optional::stream)
                 .toList());
     }
@@ -32,15 +42,32 @@ public record SubjectStack(List<Subject> all) {
         return all.stream().anyMatch(subject -> subject.kind() == kind);
     }
 
-    /** Returns whether an alarm or a job is on top. It takes the words before any ordinary matter can. */
+    /** Returns whether an alarm, or a question about a job, is on top. It takes the words before any ordinary matter can. */
     public boolean isTaken() {
-        return has(Subject.Kind.ALARM) || has(Subject.Kind.JOB);
+        return has(Subject.Kind.ALARM) || all.contains(new Subject.OfKind(Subject.Kind.JOB));
+    }
+
+    /** Returns the colleague's job, if it is on top. */
+    public Optional<KnownTicket> job() {
+        return all.stream()
+                .limit(1)
+                .filter(Subject.OfJob.class::isInstance)
+                .map(top -> ((Subject.OfJob) top).job())
+                .findFirst();
+    }
+
+    private static Optional<Subject> job(Situation situation) {
+        return situation.jobs().stream()
+                .filter(job -> job.isOpen() ? job.isToldWithin(Subject.OURS) : job.isInTalk())
+                .findFirst()
+                .map(Subject.OfJob::new);
     }
 
     /** Returns the ordinary matter that the words go on with. A clerk reads along, so the matter below them still counts. */
     public Optional<Subject> matter() {
         return all.stream()
-                .filter(subject -> !isTaken() && subject.kind() != Subject.Kind.CLERK)
+                .filter(subject ->
+                        !isTaken() && subject.kind() != Subject.Kind.CLERK && subject.kind() != Subject.Kind.JOB)
                 .findFirst();
     }
 
@@ -61,7 +88,10 @@ public record SubjectStack(List<Subject> all) {
                 .filter(each -> each.lastWord() != KnownTicket.LastWord.PAST || isContinued(each, latest))
                 .findFirst()
                 .filter(each -> !each.urgent() && (each.isOpen() || each.surveyed() != null))
-                .map(each -> new Subject.OfTicket(each, each.lastWord() == KnownTicket.LastWord.OURS))
+                .map(each -> new Subject.OfTicket(
+                        each,
+                        each.lastWord() == KnownTicket.LastWord.OURS
+                                || each.lastWord() == KnownTicket.LastWord.ASSIGNEES))
                 .filter(about -> about.ticket().isToldWithin(about.ours() ? Subject.OURS : Subject.GAP)
                         || isContinued(about.ticket(), latest));
     }

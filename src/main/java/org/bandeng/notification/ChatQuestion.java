@@ -112,6 +112,17 @@ public record ChatQuestion(
         return command.startsWith("negotiation-");
     }
 
+    /** Returns whether an activity or a duty list asks it. */
+    @JsonIgnore
+    public boolean isAboutActivity() {
+        return command.startsWith("activity-") || command.startsWith("duty-");
+    }
+
+    @JsonIgnore
+    public boolean isAboutVolunteersTask() {
+        return command.startsWith("volunteer-task");
+    }
+
     /** Whether it stays open after an answer. */
     public boolean continuous() {
         return type == Type.STATEMENTS || type == Type.DICTATION;

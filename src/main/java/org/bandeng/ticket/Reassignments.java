@@ -3,6 +3,7 @@ package org.bandeng.ticket;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.ticket.routing.AssignmentPolicy;
 import org.bandeng.ticket.routing.Deadlines;
@@ -26,6 +28,7 @@ class Reassignments {
     private final TicketStore store;
     private final TicketRepository tickets;
     private final PlaceRepository places;
+    private final StaffRepository colleagues;
     private final AreaRoleRepository areaRoles;
     private final RoutingRules rules;
     private final OfficeSettings community;
@@ -63,14 +66,51 @@ class Reassignments {
             return Mono.just(assignmentPolicy.manual(ticket, null, staff));
         }
         boolean higher = ticketCommand.actor().kind() != Actor.Kind.STAFF;
-        return store.declinedBy(ticket).map(declined -> Optional.of(ticket)
-                .filter(each -> higher)
-                .flatMap(each -> assignmentPolicy.above(each, declined))
-                .orElseGet(() -> assignmentPolicy.redispatch(ticket, declined)));
+        return store.declinedBy(ticket)
+                .map(declined -> Optional.of(ticket)
+                        .filter(each -> higher)
+                        .flatMap(each -> assignmentPolicy.above(each, declined))
+                        .orElseGet(() -> assignmentPolicy.redispatch(ticket, declined)))
+                .flatMap(next -> higher ? withResolver(ticket, next) : Mono.just(next));
+    }
+
+    /** The first time that a repair has not held, the higher office oversees it, and whoever made it looks again. */
+    private Mono<Assignment> withResolver(Ticket ticket, Assignment next) {
+        return Mono.justOrEmpty(ticket.assignee())
+                .filter(any ->
+                        ticket.outcome() == Resolution.FIXED && ticket.level() == Level.COMPOUND && !ticket.urgent())
+                .filterWhen(any -> tickets.history(ticket)
+                        .all(event -> event.action() != TicketAction.REOPEN || event.cause() == ChangeReason.UNDONE))
+                .filterWhen(colleagues::isAvailable)
+                .map(next::withAssignee)
+                .defaultIfEmpty(next);
     }
 
     /** Returns the command for a stalled ticket: ask the next candidate, else escalate, else report it as overdue. */
     Mono<TicketCommand> escalateOrReassign(Ticket ticket, ChangeReason changeReason) {
+        return takeFromResolver(ticket, changeReason).switchIfEmpty(Mono.defer(() -> askNext(ticket, changeReason)));
+    }
+
+    /** A repairer who does not accept the job that has returned to them leaves it to the office which oversees it. */
+    private Mono<TicketCommand> takeFromResolver(Ticket ticket, ChangeReason reason) {
+        return Mono.just(ticket)
+                .filter(any -> ticket.status() == TicketStatus.DISPATCHED
+                        && ticket.assignee() != null
+                        && ticket.level() == Level.COMMUNITY)
+                .flatMapMany(tickets::history)
+                .filter(event -> event.action().hasTargetStatus())
+                .takeLast(2)
+                .collectList()
+                .filter(last -> last.size() == 2
+                        && last.get(1).returnsToResolverOf(last.get(0).ticket()))
+                .flatMap(any -> loadAssignmentPolicy())
+                .map(policy -> TicketCommand.of(TicketAction.DECLINE, Actor.SYSTEM, "")
+                        .because(reason)
+                        .withAssignment(policy.next(ticket, Set.of(Objects.requireNonNull(ticket.assignee())))
+                                .orElseGet(() -> policy.manual(ticket, null, null))));
+    }
+
+    private Mono<TicketCommand> askNext(Ticket ticket, ChangeReason changeReason) {
         return loadAssignmentPolicy().zipWith(hadTheirTurn(ticket), (assignmentPolicy, asked) -> {
             // An accepted ticket is escalated, not offered to the next candidate.
             Optional<Assignment> next = ticket.status() == TicketStatus.DISPATCHED

@@ -35,4 +35,12 @@ public record TicketEvent(
     public String type() {
         return action.code();
     }
+
+    /** Returns whether it reopens the ticket at a higher level, and leaves it with the colleague who had resolved it. */
+    public boolean returnsToResolverOf(Ticket before) {
+        return action == TicketAction.REOPEN
+                && ticket.level().compareTo(before.level()) > 0
+                && ticket.assignee() != null
+                && ticket.assignee().equals(before.assignee());
+    }
 }

@@ -2,19 +2,21 @@ package org.bandeng.wechat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.interpreter.command.Repair;
 import org.bandeng.notification.NoticeSource;
 import org.bandeng.wechat.webhook.PassiveReply;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes the repairs under a receipt, the offers of 另一件事 and 转给居民, and the answers to an invitation tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
+ * Makes the repairs under a receipt, the steps under a job's card, the offers of 另一件事 and 转给居民, and the answers to an invitation tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
  *
  * <p>A tap arrives as a text with the link's id in {@code bizmsgmenuid}. WeChat does not document such links.
  */
@@ -42,8 +44,9 @@ public class RepairLinks {
 
     /** Only a line of nothing but the office's own words gets links. A text without room for them stays as it is. */
     static String addTo(String text, NotificationTexts texts) {
-        Set<String> captions = Stream.of(Repair.values())
-                .map(repair -> repair.caption(texts))
+        Set<String> captions = Stream.concat(
+                        Stream.of(Repair.values()).map(repair -> repair.caption(texts)),
+                        JobSteps.TAPPABLE.stream().map(step -> texts.render("caption-" + step, Map.of())))
                 .filter(SAFE.asMatchPredicate())
                 .collect(Collectors.toSet());
         List<String> quoted = QUOTED.stream()

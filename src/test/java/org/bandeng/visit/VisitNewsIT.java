@@ -131,6 +131,14 @@ class VisitNewsIT extends TownStories {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"没在家", "人没在家"})
+    void notAtHomeIsAFinding(String words) throws Exception {
+        theVisitIsDue("孙奶奶");
+        assertThat(stewardChen.says(words)).contains("孙奶奶");
+        assertThat(status()).isIn("waiting", "call");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"去女儿家过年了", "住院了", "回老家了，开春才回来", "孙奶奶住院了", "不在家，邻居说去儿子那儿住了"})
     void wordsAboutAnAbsenceOnlyOfferThePause(String words) throws Exception {
         theVisitIsDue("孙奶奶");

@@ -30,12 +30,12 @@ import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Lets residents look up activities, sign up, cancel, sign in and rate. */
+/** Lets residents look up activities, sign up, sign in and rate. */
 @Component
 @RequiredArgsConstructor
 class ActivityCommands implements ChatFeature {
 
-    private static final String CANCEL = "activity-cancel";
+    private static final String ARRIVED = "activity-arrived";
 
     /** What any question for the list may say. */
     private static final String ANY_ACTIVITY = "社区里最近期这个月周末今天现在附有没些新活动安排报名参加看查值班表轮施工程";
@@ -47,6 +47,8 @@ class ActivityCommands implements ChatFeature {
     private final ActivityRepository activities;
     private final ActivityNotices notices;
     private final DutyCommands duties;
+    private final AbsenceCommands absences;
+    private final OwnPlaces places;
     private final Audience audience;
     private final ChatQuestionStore questions;
     private final Clock clock;
@@ -79,17 +81,21 @@ class ActivityCommands implements ChatFeature {
                         ActivityService.REMINDER,
                         (arguments, context) -> arguments.option() == 1
                                 ? Mono.just(Notice.of("activity-see-you"))
-                                : activities
-                                        .find(arguments.number())
-                                        .flatMap(activity -> cancel(activity, "", context))),
-                ChatCommand.learned("cannot-come", this::cannotCome),
-                ChatCommand.of(CANCEL, (arguments, context) -> activities
-                        .find(arguments.option())
-                        .flatMap(activity -> cancel(activity, "", context))),
-                ChatCommand.learned(
-                        "sign-in",
-                        (arguments, context) ->
-                                own(context).filter(this::isNow).next().flatMap(activity -> signIn(activity, context))),
+                                : absences.cancel(arguments.number(), "", context)),
+                ChatCommand.learned("sign-in", (arguments, context) -> own(context)
+                        .filter(this::isNow)
+                        .next()
+                        .flatMap(activity -> context.release().notices().isListed("sign-in", arguments.words())
+                                ? signIn(activity, context)
+                                : Mono.just(notices.notice(ARRIVED, activity)
+                                        .asking(ChatQuestion.choice(ARRIVED, activity.id())
+                                                .asFollowUp())))),
+                ChatCommand.of(ARRIVED, (arguments, context) -> own(context)
+                        .filter(activity -> activity.id() == arguments.number() && isNow(activity))
+                        .next()
+                        .flatMap(activity -> arguments.option() == 1
+                                ? signIn(activity, context)
+                                : Mono.just(Notice.of("activity-see-you")))),
                 ChatCommand.of(
                         "activity-sign-in",
                         (arguments, context) -> activities
@@ -152,7 +158,7 @@ class ActivityCommands implements ChatFeature {
                 });
     }
 
-    private static ChatQuestion choice(String command, List<Activity> all) {
+    static ChatQuestion choice(String command, List<Activity> all) {
         return ChatQuestion.choice(command, 0)
                 .withOptions(all.stream()
                         .map(each -> ChatQuestion.Option.of(each.id(), each.title()))
@@ -171,7 +177,8 @@ class ActivityCommands implements ChatFeature {
                     }
                     int option = chosen.isEmpty() ? 0 : chosen.get(0);
                     if (option == 0 || activity.slot(1).isEmpty() && option == 2) {
-                        return cancel(activity, "", context).defaultIfEmpty(Notice.of("activity-declined"));
+                        return absences.cancel(activity.id(), "", context)
+                                .defaultIfEmpty(Notice.of("activity-declined"));
                     }
                     return service.signUp(
                                     activity.id(), context.sender(), context.homeName(), option, arguments.comment())
@@ -250,35 +257,7 @@ class ActivityCommands implements ChatFeature {
     }
 
     private Flux<Activity> own(MessageContext context) {
-        return activities.open().filterWhen(activity -> activities
-                .signUps(activity.id(), context.sender())
-                .hasElements());
-    }
-
-    private Mono<Notice> cannotCome(Arguments arguments, MessageContext context) {
-        String words = arguments.words();
-
-        return own(context).collectList().flatMap(all -> {
-            List<Activity> named = all.stream()
-                    .filter(each -> words.contains(each.title())
-                            || each.kind() == Activity.Kind.DUTY && words.matches(".*[班值].*"))
-                    .toList();
-            List<Activity> meant = named.isEmpty() ? all : named;
-            return meant.size() > 1
-                    ? Mono.just(Notice.of(CANCEL).asking(choice(CANCEL, meant)))
-                    : Flux.fromIterable(meant).next().flatMap(activity -> cancel(activity, words, context));
-        });
-    }
-    /** Whatever the words, cancelling a duty looks for a stand-in. */
-    private Mono<Notice> cancel(Activity activity, String words, MessageContext context) {
-        return activity.kind() == Activity.Kind.DUTY
-                ? duties.cannotCome(activity, words, context)
-                : activities
-                        .signUps(activity.id(), context.sender())
-                        .collectList()
-                        .filter(own -> !own.isEmpty())
-                        .flatMap(own -> service.cancel(Flux.fromIterable(own))
-                                .thenReturn(notices.notice("activity-signed-off", activity)));
+        return places.of(context.sender()).map(OwnPlaces.Own::activity);
     }
 
     private boolean isNow(Activity activity) {

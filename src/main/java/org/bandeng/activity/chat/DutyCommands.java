@@ -56,7 +56,6 @@ class DutyCommands implements ChatFeature {
                 ChatCommand.learned(
                         "duty-roster",
                         (arguments, context) -> own(context).next().flatMap(duty -> roster(duty, context))),
-                ChatCommand.learned("duty-leave", this::leave),
                 ChatCommand.of(
                         "duty-name",
                         (arguments, context) -> rename(arguments.number(), arguments.words(), context.sender())),
@@ -199,15 +198,5 @@ class DutyCommands implements ChatFeature {
                         .next()
                         .flatMap(own -> service.take(duty, shift, context.sender(), own.name()))
                         .map(taken -> notices.notice("duty-confirmed", duty, taken));
-    }
-
-    private Mono<Notice> leave(Arguments arguments, MessageContext context) {
-        return own(context)
-                .concatMap(duty -> activities
-                        .signUps(duty.id(), context.sender())
-                        .concatMap(own -> service.leave(duty, own).then(activityService.cancel(duty.id(), own.id())))
-                        .then(Mono.just(Notice.of("duty-left"))))
-                .takeLast(1)
-                .next();
     }
 }

@@ -9,6 +9,8 @@ import org.bandeng.activity.ActivityNotices;
 import org.bandeng.activity.ActivityRepository;
 import org.bandeng.activity.ActivityService;
 import org.bandeng.activity.Announcements;
+import org.bandeng.activity.DutyService;
+import org.bandeng.activity.Shift;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
@@ -25,6 +27,11 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class RemarkCommands implements ChatFeature {
 
+    /** Shorter words, such as 好的 to a list of slots, only lack the choice. */
+    private static final int LONGEST_BARE_ANSWER = 5;
+
+    private final OwnPlaces places;
+    private final AbsenceCommands absences;
     private final Announcements announcements;
     private final ActivityRepository activities;
     private final ActivityNotices notices;
@@ -44,10 +51,39 @@ class RemarkCommands implements ChatFeature {
     public List<ChatCommand> commands() {
         return Stream.of(
                         about(Announcements.NOTICE, this::announcement),
-                        about(ActivityNotices.SIGN_UP, this::activity),
-                        about(ActivityService.REMINDER, this::activity))
+                        aboutActivity(Mono::just, ActivityNotices.SIGN_UP, ActivityService.REMINDER),
+                        aboutActivity(
+                                id -> activities.lockShift(id).map(Shift::activityId),
+                                DutyService.REMINDER,
+                                DutyService.SWAP),
+                        aboutActivity(
+                                id -> Mono.just(PlacePart.of(id).activity()),
+                                AbsenceCommands.ABSENT,
+                                AbsenceCommands.NOTED,
+                                AbsenceCommands.LEAVE))
                 .flatMap(commands -> commands)
                 .toList();
+    }
+
+    /** Somebody who has a place is shown it. Words that a model took for an unclear answer are passed on too. */
+    private Stream<ChatCommand> aboutActivity(LongFunction<Mono<Long>> activityOf, String... commands) {
+        LongFunction<Mono<Sent>> find = subject -> activityOf.apply(subject).flatMap(this::activity);
+        ChatCommand.Action note = (said, context) -> activityOf
+                .apply(said.number())
+                .filter(any -> !context.isQuestion(said.words()))
+                .flatMap(id -> places.in(id, context.sender()))
+                .flatMap(own -> absences.noted(own, said.words(), context));
+        return Stream.of(commands)
+                .flatMap(command -> Stream.concat(
+                        Stream.of(
+                                ChatCommand.forNotes(command, note),
+                                ChatCommand.of(
+                                        command + ChatCommand.REMARK,
+                                        (said, context) -> said.words().length() > LONGEST_BARE_ANSWER
+                                                ? note.run(said, context)
+                                                : Mono.empty(),
+                                        ChatCommand.Flag.SPOKEN)),
+                        about(command, find)));
     }
 
     private Stream<ChatCommand> about(String command, LongFunction<Mono<Sent>> find) {

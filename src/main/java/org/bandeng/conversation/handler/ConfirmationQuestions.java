@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.NewReport;
 import org.bandeng.conversation.TurnResult;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
@@ -22,12 +24,16 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.interpreter.reading.ExactConfirmation;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Asks whether a guess is right. This is no script, so that no edit of the dialogs can let a guess end a ticket. */
 record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs) {
+
+    private static final int SHOWN_WORDS = 14;
 
     /**
      * Adds the question to the replies so far. The words become a note on the likeliest ticket, because they may say
@@ -43,15 +49,41 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                 && !confirm.commands().isEmpty()
                 && before.after().dialogState().top() != null;
         String words = confirm.again() ? insteadOfAnswer(confirm, situation, context) : asked.words();
-        Mono<Input.Outcome> noted =
-                isNoted(confirm) && !words.isEmpty() ? actions.execute(note(asked, words), context) : Mono.empty();
-        return noted.thenReturn(
-                reportAsks
-                        ? before
-                        : NewReport.beforeOtherQuestion(before, situation.texts())
-                                .then(TurnResult.of(
-                                        question(asked, confirm.again(), situation),
-                                        before.after().withConfirmation(asked))));
+        Mono<Input.Outcome> noted = isNoted(confirm) && !words.isEmpty()
+                ? Mono.defer(() -> actions.execute(note(asked, words), context))
+                : Mono.empty();
+        return acceptJob(asked, situation, context)
+                .then(noted)
+                .thenReturn(
+                        reportAsks
+                                ? before
+                                : NewReport.beforeOtherQuestion(before, situation.texts())
+                                        .then(TurnResult.of(
+                                                asked.kind() == Confirmation.Kind.WORK
+                                                        ? aboutJobs(asked, situation, context)
+                                                        : question(asked, confirm.again(), situation),
+                                                withoutWorkDialog(before.after(), asked, context)
+                                                        .withConfirmation(asked))));
+    }
+
+    /** As with every command of an assignee, the question of the one before is dropped. */
+    private static StoredConversation withoutWorkDialog(
+            StoredConversation after, Confirmation asked, MessageContext context) {
+        return asked.kind() == Confirmation.Kind.WORK && context.with(after).isInAssigneeDialog()
+                ? after.withoutTop()
+                : after;
+    }
+
+    /** Whoever has worked on a job has it, even if they never answer. Otherwise a second colleague would be sent. */
+    private Mono<Void> acceptJob(Confirmation asked, Situation situation, MessageContext context) {
+        boolean works = asked.kind() == Confirmation.Kind.WORK && JobSteps.isWork(asked.detail());
+        return Flux.fromIterable(situation.jobs())
+                .filter(job -> works
+                        && asked.tickets().equals(List.of(job.number()))
+                        && job.status() == KnownTicket.Status.DISPATCHED)
+                .concatMap(job ->
+                        actions.execute(new DialogAction.Work(JobSteps.ACCEPT, job.number(), "", "", 0, ""), context))
+                .then();
     }
 
     /** Returns the words that came instead of an answer; empty if they only agree or choose a ticket, or a command has taken them. */
@@ -107,7 +139,9 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
 
     private static boolean isNoted(Decision.Confirm confirm) {
         return switch (confirm.question().kind()) {
-            case WITHDRAW, SOLVED, STILL_DANGER, RELOCATE, WORK -> true;
+            case WITHDRAW, SOLVED, STILL_DANGER, RELOCATE -> true;
+            // The job that the sender chooses gets the words then.
+            case WORK -> confirm.question().tickets().size() == 1;
             case TODAY -> confirm.commands().stream().allMatch(ConfirmationQuestions::notesNothing);
             case REPAIR -> confirm.again();
             case RESTORE, ABANDON, DANGER, MOVE_AWAY -> false;
@@ -142,11 +176,16 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                         .filter(ticket -> ticket.number().equals(number))
                         .limit(1))
                 .toList();
+
         if (tickets.size() > 1) {
-            String list = IntStream.range(0, tickets.size())
-                    .mapToObj(i -> (i + 1) + ". " + tickets.get(i).choice(texts).name())
-                    .collect(Collectors.joining("\n"));
-            return texts.part(ReplyPart.Kind.QUESTION, name + "-which", Map.of("list", list));
+            return texts.part(
+                    ReplyPart.Kind.QUESTION,
+                    name + "-which",
+                    Map.of(
+                            "list",
+                            numbered(tickets.stream()
+                                    .map(ticket -> ticket.choice(texts).name())
+                                    .toList())));
         }
         Map<String, String> values = new HashMap<>(
                 Map.of("ticket.number", asked.tickets().get(0), "text", asked.words(), "place", asked.detail()));
@@ -154,12 +193,52 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
         if (tickets.stream().anyMatch(ticket -> ticket.isEnquiry(situation.scripts()))) {
             values.put(NotificationTexts.KIND, "enquiry");
         }
-        if (asked.kind() == Confirmation.Kind.WORK) {
-            values.put("name", texts.render("work-action-" + asked.detail(), Map.of()));
-            boolean internal = List.of("decline", "hand-over").contains(asked.detail());
-            values.put("note", internal ? "" : texts.render("work-action-public", Map.of()));
-            return texts.part(ReplyPart.Kind.QUESTION, "work-ask", values);
-        }
+
         return texts.part(ReplyPart.Kind.QUESTION, name + (again ? "-ask-again" : "-ask"), values);
+    }
+
+    /** Each question names the place and the problem, and quotes what the resident will read. */
+    private static ReplyPart aboutJobs(Confirmation asked, Situation situation, MessageContext context) {
+        NotificationTexts texts = situation.texts();
+        List<KnownTicket> jobs = asked.tickets().stream()
+                .flatMap(number ->
+                        situation.jobs().stream().filter(job -> job.number().equals(number)))
+                .toList();
+        List<String> lines = jobs.stream()
+                .map(job -> texts.render(
+                        "work-job",
+                        Map.of(
+                                "ticket.number",
+                                job.number(),
+                                "ticket.place",
+                                job.place().isEmpty() ? job.title() : job.place(),
+                                "summary",
+                                Excerpt.of(context.read(job.words(), "").withoutAddress(), SHOWN_WORDS))))
+                .toList();
+        String step = JobSteps.single(asked.detail());
+        boolean all = !step.equals(asked.detail());
+        String job = jobs.size() == 1 ? lines.get(0) : "编号 " + asked.tickets().get(0);
+        return texts.part(
+                ReplyPart.Kind.QUESTION,
+                jobs.size() <= 1 ? "work-ask" : all ? "work-confirm-all" : "work-confirm-which",
+                Map.of(
+                        "title",
+                        job,
+                        "ticket.number",
+                        asked.tickets().get(0),
+                        "ticket.title",
+                        jobs.stream().map(KnownTicket::title).findFirst().orElse(""),
+                        "list",
+                        numbered(lines),
+                        "name",
+                        texts.render("work-action-" + step, Map.of()),
+                        "note",
+                        asked.told().isEmpty() ? "" : texts.render("work-confirm-told", Map.of("text", asked.told()))));
+    }
+
+    private static String numbered(List<String> lines) {
+        return IntStream.range(0, lines.size())
+                .mapToObj(i -> (i + 1) + ". " + lines.get(i))
+                .collect(Collectors.joining("\n"));
     }
 }

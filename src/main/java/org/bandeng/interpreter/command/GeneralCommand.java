@@ -145,8 +145,14 @@ public sealed interface GeneralCommand extends Command {
      * @param action the value of the variable {@code command} in the script {@code work}
      * @param ticket its number; empty if the sender has named none
      * @param certain whether the words can be nothing but a command, even if no ticket fits
+     * @param told what the resident reads instead of the words, which are then internal; empty if the sender has worded it for them
      */
-    record Work(String action, String ticket, String words, boolean certain) implements GeneralCommand {}
+    record Work(String action, String ticket, String words, boolean certain, String told) implements GeneralCommand {
+
+        public Work(String action, String ticket, String words, boolean certain) {
+            this(action, ticket, words, certain, "");
+        }
+    }
 
     /**
      * Links the sender's WeChat to a staff account.
@@ -175,6 +181,12 @@ public sealed interface GeneralCommand extends Command {
 
         /** The command that answers a question which names a topic, although that is no longer the subject. */
         public static final String EARLIER_TOPIC = "topic-earlier";
+
+        /** The command for words that may name the sender's place in an activity or on a duty list. It declines if they do not. */
+        public static final String OWN_PLACE = "activity-named";
+
+        /** Likewise for a job that the sender has taken as a volunteer. */
+        public static final String OWN_TASK = "volunteer-named";
 
         /** Gives words to the message that asked a question. The ending is {@link #QUESTION} or {@link #NOTE}. */
         public static Feature about(ChatQuestion asked, String ending, String words) {

@@ -9,12 +9,12 @@ public final class ToResident {
 
     /** 告诉住户了 and 跟住户说过 only report a talk. */
     private static final Pattern OPENING = Pattern.compile(
-            "(?:编号)?\\s?([0-9]{4,9})?[\\s,，]{0,3}(?:请|麻烦)?(?:帮我)?(?:(?:告诉|转告)(?:一?下)?(?:住户|居民|业主)|跟(?:住户|居民|业主)说(?=一[下声]|[\\s:：,，]))(?:一[下声])?+(?![了过的啦])[\\s:：,，]{0,3}+(.+)",
+            "(?:编号)?\\s?([0-9]{4,9})?[\\s,，]{0,3}(?:请|麻烦)?(?:帮我)?(?:(?:告诉|转告|问(?=一?下))(?:一?下)?(?:住户|居民|业主)|跟(?:住户|居民|业主)说(?=一[下声]|[\\s:：,，]))(?:一[下声])?+(?![了过的啦])[\\s:：,，]{0,3}+(.+)",
             Pattern.DOTALL);
 
     private static final Pattern SECRET = Pattern.compile("(?:别|不要|甭)(?:[跟和对给].{1,3}[说讲提]|告诉|说是|让.{1,3}知道)");
 
-    private static final Pattern THIRD_PERSON = Pattern.compile("(?<!其)[他她]|这[家户人]|[住业][户主]|居民");
+    private static final Pattern THIRD_PERSON = Pattern.compile("(?<!其)[他她]|[这那][家户人]|人家|老[太头]|[住业][户主]|居民");
 
     private ToResident() {}
 

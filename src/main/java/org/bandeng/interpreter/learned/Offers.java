@@ -12,6 +12,7 @@ import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.interpreter.command.Verb;
 
 /** Lists the commands that a situation allows, one for each target. */
@@ -28,6 +29,10 @@ record Offers(Situation situation) {
 
     /** The commands of features that mean nothing from a resident. */
     private static final Set<String> OF_STAFF = Set.of("away", "back");
+
+    /** What an assignee may still say about a job that they have resolved. */
+    private static final Set<String> AFTER_WORK =
+            Set.of(JobSteps.UNDO, JobSteps.RESOLVE, JobSteps.CARD, JobSteps.TELL_RESIDENT, JobSteps.ASIDE);
 
     /** While staff have the conversation, the bot leaves everything else to them. */
     private static final Set<Verb> BESIDE_STAFF = EnumSet.of(
@@ -85,12 +90,22 @@ record Offers(Situation situation) {
             case RAISE_ALARM -> List.of();
             case SET_HOME, SET_CONTACT, REQUEST_PERSON, UNCLEAR -> NO_TARGET;
             case FEATURE -> when(situation.sender().staff() || !OF_STAFF.contains(kind));
-            case WORK -> kind.equals("list") ? when(situation.sender().staff()) : tickets(KnownTicket::isAssigned);
+            case WORK -> jobs(kind);
             case SHOW_STATUS, COMPLAIN ->
                 Stream.concat(aboutTicket(verb, kind).stream(), NO_TARGET.stream())
                         .toList();
             default -> aboutTicket(verb, kind);
         };
+    }
+
+    private List<String> jobs(String kind) {
+        if (kind.equals(JobSteps.LIST)) {
+            return when(situation.sender().staff());
+        }
+        if (kind.endsWith(JobSteps.ALL)) {
+            return when(tickets(KnownTicket::isOpenJob).size() > 1);
+        }
+        return tickets(AFTER_WORK.contains(kind) ? KnownTicket::isAssigned : KnownTicket::isOpenJob);
     }
 
     private boolean isAskable(String kind) {

@@ -3,7 +3,6 @@ package org.bandeng.interpreter.policy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Confirmation.Kind;
@@ -26,10 +25,6 @@ record ConfirmationRules(Turn turn, Situation situation, Clause said, Decision d
     private static final int MAX_CHOICES = 6;
 
     private static final List<String> STATUS_REPLIES = List.of("choice", "when", "registered");
-
-    /** The assignees' actions that end a job, pass it on or stop its clock. */
-    private static final Set<String> RISKY_WORK =
-            Set.of("resolve", "explain", "decline", "hand-over", "wait-resident", "wait-parts", "wait-office");
 
     Decision confirm() {
         List<Command> read = decision.commands();
@@ -109,9 +104,7 @@ record ConfirmationRules(Turn turn, Situation situation, Clause said, Decision d
                     List.of(restore.ticket().number()),
                     restore.words().text()));
         }
-        return command instanceof GeneralCommand.Work work && RISKY_WORK.contains(work.action())
-                ? Optional.of(new Confirmation(Kind.WORK, List.of(work.ticket()), work.words(), 0, work.action()))
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /** No probability is enough to withdraw a ticket or call it solved. */
@@ -148,13 +141,7 @@ record ConfirmationRules(Turn turn, Situation situation, Clause said, Decision d
                 && situation.ownOpenTickets().size() > 1) {
             return Decision.of(new GeneralCommand.ListTickets(asked.words()));
         }
-        if (rivals(only).size() < 2) {
-            return decision;
-        }
-        // Without a ticket, the assignee's script asks which is meant.
-        return only instanceof GeneralCommand.Work work
-                ? Decision.of(new GeneralCommand.Work(work.action(), "", work.words(), true))
-                : amongRivals((FollowUpCommand) only);
+        return only instanceof FollowUpCommand about && rivals(only).size() > 1 ? amongRivals(about) : decision;
     }
 
     private Decision amongRivals(FollowUpCommand about) {

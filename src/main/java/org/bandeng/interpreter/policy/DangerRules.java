@@ -9,10 +9,12 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.AnswerBuilder;
 import org.bandeng.interpreter.reading.EmergencyBuilder;
@@ -85,7 +87,7 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
     private double ofRescuer() {
         return readings.probabilityOf(command -> command instanceof GeneralCommand.Work work
                 && situation.tickets().stream()
-                        .filter(ticket -> ticket.number().equals(work.ticket()))
+                        .filter(ticket -> ticket.isOpen() && ticket.number().equals(work.ticket()))
                         .anyMatch(ticket -> ticket.urgent()
                                 || situation.isScript(ticket.script(), script -> script.isForEvent("emergency"))));
     }
@@ -109,8 +111,16 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
                 ? situation.texts().render("crisis-number", Map.of())
                 : sign.map(DangerSigns.Sign::call).orElse("");
         return new Decision.Confirm(
-                ordinary.commands().isEmpty() ? List.of(turn.safe()) : ordinary.commands(),
+                ordinary.commands().isEmpty() ? List.of(noted(ordinary)) : ordinary.commands(),
                 new Confirmation(Confirmation.Kind.DANGER, List.of(), message.text(), 0, call));
+    }
+
+    /** The question about danger takes the place of that about a job, whose card still offers the step. */
+    private Command noted(Decision ordinary) {
+        return ordinary instanceof Decision.Confirm asked && asked.asks(Confirmation.Kind.WORK)
+                ? new GeneralCommand.Work(
+                        JobSteps.ASIDE, asked.question().tickets().get(0), message.text(), true)
+                : turn.safe();
     }
 
     /** Two harmless pieces of a story can be a danger together: 家里没电了, then 我妈要用制氧机. */

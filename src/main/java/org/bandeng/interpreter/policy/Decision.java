@@ -87,6 +87,12 @@ public sealed interface Decision {
                                 FollowUpCommand.AskAbout.class));
     }
 
+    /** Returns whether all that it does or asks is about the sender's jobs. */
+    default boolean isAboutJob() {
+        return (asks(Confirmation.Kind.WORK) || has(GeneralCommand.Work.class))
+                && all(GeneralCommand.Work.class::isInstance);
+    }
+
     default boolean asks(Confirmation.Kind... kinds) {
         return this instanceof Confirm confirm
                 && List.of(kinds).contains(confirm.question().kind());

@@ -10,6 +10,7 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Verb;
 
 /** Tells whether words stay with a feature's message, such as an announcement or a request to move a car. */
 record FeatureEvidence(Turn turn, Clause said, Subject.OfFeature subject) {
@@ -31,17 +32,29 @@ record FeatureEvidence(Turn turn, Clause said, Subject.OfFeature subject) {
                     ? start.requests().stream().noneMatch(this::isReport)
                     : !isAnnouncement() || said.isQuestion();
         }
+        // After the question about a visit, 回老家了 tells of the person and not of the steward's own leave.
+        if (command instanceof GeneralCommand.Feature feature && feature.name().equals("away")) {
+            return subject.question().category().equals("visit") && !said.contains("我") && !said.contains("假");
+        }
         if (command instanceof FollowUpCommand about) {
             return fitsAnySubject(about)
                     && turn.message().namedTicket(turn.situation()).isEmpty()
                     && !turn.namesThingOf(said, about.ticket());
         }
-        boolean unclear = command.is(GeneralCommand.Unclear.class, GeneralCommand.Complain.class)
-                || command.equals(ThresholdRule.WORK_UNCLEAR);
+        boolean unclear = command.is(GeneralCommand.Unclear.class, GeneralCommand.Complain.class);
         // A note that no push could deliver has left the conversation with staff.
         return unclear
-                ? !isAnnouncement()
+                ? !isAnnouncement() || isAboutActivity()
                 : asks(command) || (command instanceof GeneralCommand.MessageToStaff && !subject.ours());
+    }
+
+    /** Words that fit nothing else are for the organizer, unless they begin a report or may be a call for help. */
+    private boolean isAboutActivity() {
+        return subject.question().isAboutActivity()
+                && !turn.message().mayTellOfHarm()
+                && !said.statesFault()
+                && turn.readings().shareOf(label -> label.verb() == Verb.UNCLEAR && !label.isAside())
+                        < Thresholds.LIKELY;
     }
 
     /** Urging, a visit's time and the question when somebody comes can only mean a ticket. */

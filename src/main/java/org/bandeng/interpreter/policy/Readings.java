@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.FollowUpCommand;
-import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.Interpretation;
@@ -128,9 +127,7 @@ record Readings(List<Interpretation> all) {
     }
 
     private static String ticketOf(Command command) {
-        if (command instanceof GeneralCommand.Work work) {
-            return work.ticket();
-        }
+
         return command instanceof FollowUpCommand about ? about.ticket().number() : "";
     }
 }

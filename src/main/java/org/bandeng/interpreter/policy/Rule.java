@@ -37,12 +37,13 @@ public enum Rule implements Coded {
     ERASURE(Scope.WORDS, WordingRules::new, WordingRules::erasure),
     UNKNOWN_JOB(Scope.GUESS, WordingRules::new, WordingRules::unknownJob),
     AFTER_ANSWER(Scope.LEARNED_MATTER, WordingRules::new, WordingRules::afterAnswer),
-    COLLEAGUE_WORDS(Scope.ALL, WordingRules::new, WordingRules::colleagueWords),
+    COLLEAGUE_WORDS(Scope.ALL, turn -> turn.as(JobRule::new).apply()),
     ONLY_ASKED(Scope.LEARNED, WordingRules::new, WordingRules::onlyAsked),
     QUESTIONS(Scope.WORDS, turn -> turn.withDecision(QuestionRule.apply(turn))),
     UNKNOWN_TICKET(Scope.GUESSED_MATTER, WordingRules::new, WordingRules::unknownTicket),
     SHARPENED_ENQUIRY(Scope.LEARNED, WordingRules::new, WordingRules::sharpenedEnquiry),
     SUBJECT(Scope.GUESS, turn -> turn.as(SubjectRule::new).apply()),
+    ANSWER_TO_ASSIGNEE(Scope.ALL, WordingRules::new, WordingRules::toAssignee),
     OPENING_WORDS(Scope.LEARNED, WordingRules::new, WordingRules::opening),
     DANGER_QUESTION(Scope.WORDS, turn -> deciding(turn, new DangerRules(turn).question())),
     REOPENING(Scope.ALL, ConfirmationRules::new, ConfirmationRules::reopening),
@@ -56,6 +57,7 @@ public enum Rule implements Coded {
     STORY(Scope.GUESSED_MATTER, StoryRule::new, StoryRule::apply),
     REGISTER_FIRST(Scope.ALL, RegisterFirst::new, RegisterFirst::apply),
     OUTAGE(Scope.ALL, turn -> turn.attempting(new OutageRule(turn).attempts())),
+    OWN_PART(Scope.GUESS, turn -> turn.attempting(turn.as(OwnPartRule::new).attempts())),
     UNKNOWN_WORDS(
             Scope.ALL, turn -> turn.withDecision(turn.as(UnknownWords::new).apply())),
     UNSURE_WORDS(
@@ -117,6 +119,11 @@ public enum Rule implements Coded {
     Turn applyTo(Turn turn) {
         // While a clerk has the conversation, they see to these themselves.
         boolean leftToClerk = this == MERGE || this == OTHER_PROBLEM || this == UNKNOWN_TICKET || this == UNSURE_WORDS;
-        return scope.covers(turn) && !(leftToClerk && turn.withStaff()) ? change.apply(turn) : turn;
+        // The later rules are about the sender's own reports, except those for a danger.
+        boolean settled = turn.decision().isAboutJob()
+                && compareTo(COLLEAGUE_WORDS) > 0
+                && this != DANGER_QUESTION
+                && this != ALARM_GUARD;
+        return scope.covers(turn) && !settled && !(leftToClerk && turn.withStaff()) ? change.apply(turn) : turn;
     }
 }

@@ -14,7 +14,7 @@ import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.FollowUpCommand.Schedule.Step;
 import org.bandeng.interpreter.command.GeneralCommand;
-import org.bandeng.interpreter.reading.ScheduleBuilder;
+import org.bandeng.interpreter.command.JobSteps;
 
 /** The one fallback: the words of an unsure command go to their subject. Without one, {@link UnknownWords} brings them to a person. */
 record ThresholdRule(Turn turn, Readings readings) {
@@ -60,8 +60,6 @@ record ThresholdRule(Turn turn, Readings readings) {
 
     /** 电梯那个取消 names its ticket, is too short to tell a story, and only leads to a question. */
     private static final int LONGEST_BARE_END = 6;
-
-    static final Command WORK_UNCLEAR = new GeneralCommand.Inform("work-unclear");
 
     static final int LOWEST_GOOD_SCORE = 3;
 
@@ -111,8 +109,8 @@ record ThresholdRule(Turn turn, Readings readings) {
         if (command instanceof FollowUpCommand.Schedule step) {
             return ifProbableStep(step);
         }
-        if (command instanceof GeneralCommand.Work work && work.action().equals(ScheduleBuilder.TELL_RESIDENT)) {
-            // Such words become an internal note, which is also right if the guess is wrong.
+        if (command instanceof GeneralCommand.Work) {
+            // Each step of a job has its own threshold, which JobGuess knows.
             return command;
         }
         if (command instanceof EmergencyCommand.NoDanger calm
@@ -135,16 +133,7 @@ record ThresholdRule(Turn turn, Readings readings) {
                 && readings.ofReport() <= 1 - Thresholds.SURE) {
             return new FollowUpCommand.Comment(comment.ticket(), "detail", comment.words());
         }
-        return isProbable(command) && !isDoubtfulHold(command) ? command : insteadOf(command);
-    }
-
-    /** The resident would read the reason for a hold, so the chance of an internal note must not count for it. */
-    private boolean isDoubtfulHold(Command command) {
-        return command instanceof GeneralCommand.Work work
-                && work.action().equals("wait-resident")
-                && !turn.isChosen()
-                && !reaches(Thresholds.TO_ACT, GeneralCommand.Work.class, same -> same.action()
-                        .equals(work.action()));
+        return isProbable(command) ? command : insteadOf(command);
     }
 
     private boolean isProbable(Command command) {
@@ -173,6 +162,13 @@ record ThresholdRule(Turn turn, Readings readings) {
                 && home.words().place().places().isEmpty()) {
             return Thresholds.SMALL_TALK;
         }
+        // Beside a topic, the report may have been an opinion: 我不是要投诉.
+        if (command instanceof FollowUpCommand.Withdraw
+                && turn.said().isShort()
+                && turn.situation().featureQuestions().anyMatch(asked -> asked.question()
+                        .isAboutTopic())) {
+            return Thresholds.LIKELY;
+        }
         return command.is(FollowUpCommand.Withdraw.class, FollowUpCommand.Fixed.class)
                         && turn.said().length() <= LONGEST_BARE_END
                         && turn.namesThingOf(turn.said(), ((FollowUpCommand) command).ticket())
@@ -194,11 +190,11 @@ record ThresholdRule(Turn turn, Readings readings) {
             return new FollowUpCommand.Schedule(step.ticket(), step.step(), step.time(), sure, step.words());
         }
         return step.ticket().isAssigned()
-                ? ifProbable(new GeneralCommand.Work(
-                        ScheduleBuilder.TELL_RESIDENT,
+                ? new GeneralCommand.Work(
+                        JobSteps.TELL_RESIDENT,
                         step.ticket().number(),
                         step.words().text(),
-                        true))
+                        true)
                 : FollowUpCommand.Comment.plain(step.ticket(), step.words());
     }
 
@@ -214,11 +210,7 @@ record ThresholdRule(Turn turn, Readings readings) {
     }
 
     private Command insteadOf(Command command) {
-        if (command instanceof GeneralCommand.Work work) {
-            return work.ticket().isEmpty()
-                    ? WORK_UNCLEAR
-                    : new GeneralCommand.Work(ScheduleBuilder.TELL_RESIDENT, work.ticket(), work.words(), true);
-        }
+
         return command instanceof FollowUpCommand about
                         && about.ticket().status() != KnownTicket.Status.WITHDRAWN
                         && !turn.withStaff()

@@ -33,7 +33,8 @@ record UnsureWords(Turn turn, Situation situation, Clause said, Decision decisio
 
     private boolean isOnlyNoted() {
         return decision instanceof Decision.Execute
-                && decision.named().noneMatch(KnownTicket::isAssigned)
+                && decision.named()
+                        .noneMatch(ticket -> ticket.isAssigned() || ticket.lastWord() == KnownTicket.LastWord.ASSIGNEES)
                 && decision.all(command -> command.is(
                         FollowUpCommand.Comment.class,
                         DialogCommand.AddDetail.class,

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
+import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
@@ -21,9 +22,7 @@ import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Repair;
-import org.bandeng.interpreter.command.ToResident;
 import org.bandeng.interpreter.command.Verb;
-import org.bandeng.interpreter.reading.ScheduleBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** The rules for messages that look like a report or an enquiry, and are something else. */
@@ -61,7 +60,6 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
         }
         return JobNumber.in(said)
                 .filter(number -> situation.tickets().stream()
-                        .filter(ticket -> ticket.isOpen() || !ticket.isAssigned())
                         .noneMatch(ticket -> ticket.number().equals(number)))
                 .map(number -> Decision.of(new GeneralCommand.Work("list", number, "", true)))
                 .orElse(decision);
@@ -105,27 +103,29 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                 .orElse(decision);
     }
 
-    /** Residents read a progress note, so no guess writes one. The handler of {@code tell-resident} decides who reads the words. */
-    Decision colleagueWords() {
-        if (turn.isExact() || !situation.sender().staff()) {
+    /** An assignee who has named a price waits for the answer, also if the bot could answer a part of it: 换吧，钱怎么给. */
+    Decision toAssignee() {
+        if (!(turn.subject() instanceof Subject.OfTicket about)
+                || about.ticket().lastWord() != KnownTicket.LastWord.ASSIGNEES
+                || (turn.isExact() && !decision.all(turn::isSmallTalk))) {
             return decision;
         }
-        String text = turn.message().text();
-        if (ToResident.wordsOf(text).isPresent()
-                && situation.tickets().stream().anyMatch(ticket -> ticket.isAssigned() && ticket.isOpen())
-                && !decision.has(EmergencyCommand.class, FollowUpCommand.Schedule.class)) {
-            String job = ToResident.numberOf(text)
-                    .or(new ScheduleBuilder(situation, turn.message())::otherJob)
-                    .or(() -> decision.each(GeneralCommand.Work.class)
-                            .map(GeneralCommand.Work::ticket)
-                            .findFirst())
-                    .orElse("");
-            return Decision.of(new GeneralCommand.Work(ScheduleBuilder.TELL_RESIDENT, job, text, true));
-        }
-        return decision.map(command ->
-                command instanceof GeneralCommand.Work work && work.action().equals("note")
-                        ? new GeneralCommand.Work(ScheduleBuilder.TELL_RESIDENT, work.ticket(), work.words(), true)
-                        : command);
+        boolean answers = decision instanceof Decision.Execute
+                && !decision.commands().isEmpty()
+                && decision.all(command -> command.is(
+                                GeneralCommand.Ask.class,
+                                GeneralCommand.AnswerQuestions.class,
+                                GeneralCommand.Unclear.class)
+                        || (turn.isSmallTalk(command) && YesNo.of(said.text()).isAnswer())
+                        || (command instanceof FollowUpCommand next
+                                && next.ticket().equals(about.ticket())
+                                && (command.isNote()
+                                        || (command instanceof FollowUpCommand.AskAbout
+                                                && !List.of("when", "registered")
+                                                        .contains(next.reply())))));
+        return answers && !decision.all(Command::isNote) && !said.announcesMatter()
+                ? Decision.of(FollowUpCommand.Comment.plain(about.ticket(), said.words()))
+                : decision;
     }
 
     Decision onlyAsked() {

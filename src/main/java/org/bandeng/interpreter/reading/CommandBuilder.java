@@ -147,12 +147,7 @@ public final class CommandBuilder {
     }
 
     private String jobOf(Label label) {
-        ScheduleBuilder jobs = new ScheduleBuilder(situation, message);
-        return jobs.otherJob()
-                .or(() -> label.kind().equals(ScheduleBuilder.TELL_RESIDENT)
-                        ? jobs.ticketOf(label).map(KnownTicket::number)
-                        : Optional.empty())
-                .orElse(label.target());
+        return new JobNames(situation, message).otherJob().orElse(label.target());
     }
 
     /** All words about an emergency go to its ticket at once, so 120打了 and 我抬不动他 make one command. */

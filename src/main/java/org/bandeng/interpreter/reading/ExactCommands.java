@@ -242,7 +242,10 @@ public record ExactCommands(Situation situation, Message message, List<Command> 
                         (situation.isAskedBy("work") && !mayProposeVisit(asked, words)) || isBareValue(asked, words))
                 .map(asked -> isVisitForJob(words)
                         ? new DialogCommand.RepeatQuestion(words)
-                        : new AnswerBuilder(situation, message).toDialog(words));
+                        : Optional.of(new WorkAnswers(situation, message, asked))
+                                .filter(any -> situation.isAskedBy("work"))
+                                .flatMap(WorkAnswers::read)
+                                .orElseGet(() -> new AnswerBuilder(situation, message).toDialog(words)));
     }
 
     /** 1013 明天3点上门 may be typed past the question why a job cannot be done. As the answer, it would end that job. */

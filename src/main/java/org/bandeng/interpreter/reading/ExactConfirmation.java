@@ -2,6 +2,7 @@ package org.bandeng.interpreter.reading;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.dialog.AnswerPatterns;
@@ -11,13 +12,17 @@ import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.TopicAnswer;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.nlu.danger.AlarmDenial;
 
 /** Reads the exact answers to a confirmation. A yes returns the commands that were waiting. */
@@ -44,11 +49,15 @@ public record ExactConfirmation(Situation situation, Message message) {
         }
         Command again = new GeneralCommand.AskAgain(asked, asked.tickets());
         return switch (answer(message.text(), asked.kind(), situation.texts())) {
-            case YES -> asked.tickets().size() > 1 || affirmsSafety(asked) ? List.of(again) : waiting(asked);
+            case YES -> asksWhich(asked) || affirmsSafety(asked) ? List.of(again) : waiting(asked);
             case NO -> List.of(new AnswerBuilder(situation, message).denial(asked));
             case UNCLEAR -> List.of(again);
             case OTHER -> List.of();
         };
+    }
+
+    private static boolean asksWhich(Confirmation asked) {
+        return asked.tickets().size() > 1 && !asked.detail().endsWith(JobSteps.ALL);
     }
 
     /** Somebody who is asked whether they want to give up, and writes 算了不弄了 again, has answered. A longer text may be sent twice for any reason. */
@@ -73,6 +82,10 @@ public record ExactConfirmation(Situation situation, Message message) {
     }
 
     public static YesNo answer(String text, Confirmation.Kind kind, NotificationTexts texts) {
+        // A colleague's 好 is a yes, as in any chat. They can take the step back.
+        if (kind == Confirmation.Kind.WORK && YesNo.isYes(text) && !AnswerPatterns.hasQuestionMark(text)) {
+            return YesNo.YES;
+        }
         return kind == Confirmation.Kind.DANGER || kind == Confirmation.Kind.STILL_DANGER
                 ? YesNo.toDanger(text, texts)
                 : YesNo.toConfirmation(text, kind.code(), texts);
@@ -106,12 +119,14 @@ public record ExactConfirmation(Situation situation, Message message) {
         return listed.containsAll(numbers) && !message.place().named() ? numbers : List.of();
     }
 
-    private List<Command> waiting(Confirmation asked) {
+    /** Returns the commands that a yes carries out. */
+    public List<Command> waiting(Confirmation asked) {
         Input.Words words = Input.Words.of(asked.words());
         Stream<KnownTicket> tickets = asked.tickets().stream().flatMap(number -> situation.ticket(number).stream());
         return switch (asked.kind()) {
             case WITHDRAW ->
-                tickets.<Command>map(ticket -> new FollowUpCommand.Withdraw(ticket, words))
+                tickets.flatMap(ticket -> Stream.concat(
+                                Stream.of(new FollowUpCommand.Withdraw(ticket, words)), asOpinion(ticket).stream()))
                         .toList();
             case SOLVED ->
                 tickets.<Command>map(ticket -> new FollowUpCommand.Fixed(
@@ -134,8 +149,31 @@ public record ExactConfirmation(Situation situation, Message message) {
             case DANGER -> List.of(new AnswerBuilder(situation, message).confirmedAlarm(asked));
             case STILL_DANGER -> List.of(new EmergencyBuilder(situation, message).stillInDanger());
             case WORK ->
-                List.of(new GeneralCommand.Work(asked.detail(), asked.tickets().get(0), asked.words(), true));
+                asked.tickets().stream().<Command>map(job -> step(asked, job)).toList();
         };
+    }
+
+    /** An opinion that was taken for a complaint goes to its topic after all. */
+    private Optional<Command> asOpinion(KnownTicket ticket) {
+        return situation
+                .featureQuestions()
+                .filter(asked -> asked.question().isAboutTopic()
+                        && !asked.question().isAboutMediation()
+                        && asked.age().compareTo(Subject.OURS) < 0)
+                .map(OpenQuestion.OfFeature::question)
+                .filter(asked -> ticket.status() == KnownTicket.Status.DISPATCHED
+                        && ticket.isInTalk()
+                        && new TopicAnswer(asked, ticket.words()).isOnTopic())
+                .findFirst()
+                .map(asked -> GeneralCommand.Feature.about(asked, GeneralCommand.Feature.NOTE, ticket.words()));
+    }
+
+    /** No standard words can give a reason, so without one that the resident may read, the script asks. */
+    private static Command step(Confirmation asked, String job) {
+        boolean lacksReason =
+                asked.detail().equals(JobSteps.EXPLAIN) && asked.told().isEmpty();
+        return new GeneralCommand.Work(
+                JobSteps.single(asked.detail()), job, lacksReason ? "" : asked.words(), true, asked.told());
     }
 
     private List<Command> moved(KnownTicket ticket, Clause words) {

@@ -2,7 +2,9 @@ package org.bandeng.interpreter.reading;
 
 import java.util.List;
 import java.util.Optional;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.OptionReader;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
@@ -24,7 +26,11 @@ public record LearnedInterpreter(Labeller labeller) {
     }
 
     /** Returns the readings for which commands can be built, the best first. */
-    public List<Interpretation> read(Situation situation, Message message) {
+    public List<Interpretation> read(Situation given, Message message) {
+        // A colleague who gives no plain answer has gone on with the story of their job.
+        Situation situation = given.confirmation(Confirmation.Kind.WORK).isPresent()
+                ? given.without(OpenQuestion.OfConfirmation.class)
+                : given;
         CommandBuilder builder = new CommandBuilder(situation, message);
         boolean namesOption = situation.featureQuestions().anyMatch(asked -> new OptionReader(asked)
                 .match(message.text())

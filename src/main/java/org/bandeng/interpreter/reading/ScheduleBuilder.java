@@ -5,16 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.chinese.SharedCharacters;
 import org.bandeng.dialog.AnswerPatterns;
-import org.bandeng.dialog.Candidate;
-import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.KnownTicket;
@@ -24,6 +16,7 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.FollowUpCommand.Schedule;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.nlu.time.LeaveReader;
@@ -33,19 +26,12 @@ import org.bandeng.nlu.time.VisitTimeReader;
 /** Makes the commands about the time of a visit. The label says what the sender does, and {@link VisitTimeReader} finds the time. */
 public record ScheduleBuilder(Situation situation, Message message) {
 
-    public static final String TELL_RESIDENT = "tell-resident";
-
     private static final String TIME = "visit-time";
     private static final String YES = "visit-yes";
     private static final String NO = "visit-no";
 
-    private static final int SHORTEST_ROOM = 3;
-
-    /** A number that stands by itself at either end of a message, as a ticket's does. */
-    private static final Pattern OUTER_NUMBER = Pattern.compile("^[0-9]{4,7}(?=\\s)|(?<=\\s)[0-9]{4,7}$");
-
     /** The labels whose words a step of an appointment passes on anyway. */
-    private static final Set<String> REMARKS = Set.of("Comment", "Work:" + TELL_RESIDENT, "Work:accept");
+    private static final Set<String> REMARKS = Set.of("Comment", "Work:tell-resident", "Work:accept");
 
     static boolean isAboutVisit(Label label) {
         return List.of(TIME, YES, NO).contains(label.kind());
@@ -90,7 +76,7 @@ public record ScheduleBuilder(Situation situation, Message message) {
         // A part that names no job goes on with the part that does: 插座那单我接了，周二十点去.
         long jobs = labels.stream()
                 .flatMap(label -> first.verb() == Verb.WORK
-                        ? namedIn(label.words(), ticketsFor(label)).stream()
+                        ? names().in(label.words(), ticketsFor(label)).stream()
                                 .limit(1)
                                 .map(KnownTicket::number)
                         : Stream.of(label.target()))
@@ -108,7 +94,7 @@ public record ScheduleBuilder(Situation situation, Message message) {
         Input.Words words = message.words(label.words());
         return ticketOf(label).map(ticket -> step(label.kind(), ticket, words)
                 .orElseGet(() -> ticket.isAssigned()
-                        ? new GeneralCommand.Work(TELL_RESIDENT, ticket.number(), words.text(), true)
+                        ? new GeneralCommand.Work(JobSteps.TELL_RESIDENT, ticket.number(), words.text(), true)
                         : new FollowUpCommand.Comment(ticket, TIME, words)));
     }
 
@@ -180,8 +166,8 @@ public record ScheduleBuilder(Situation situation, Message message) {
         Optional<KnownTicket> chosen = tickets.stream()
                 .filter(ticket -> ticket.number().equals(label.target()))
                 .findFirst();
-        List<KnownTicket> named = namedIn(label.words(), tickets);
-        if (label.verb() == Verb.WORK && otherJob().isPresent()) {
+        List<KnownTicket> named = names().in(label.words(), tickets);
+        if (label.verb() == Verb.WORK && names().otherJob().isPresent()) {
             return Optional.empty();
         }
         if (named.size() == 1) {
@@ -190,20 +176,6 @@ public record ScheduleBuilder(Situation situation, Message message) {
         return label.verb() == Verb.WORK
                 ? inTalk(named.isEmpty() ? answerable(label, tickets) : named).or(() -> chosen)
                 : chosen;
-    }
-
-    /** Returns a number that names none of the sender's jobs. Words about one that has gone must not reach the resident of another. */
-    public Optional<String> otherJob() {
-        List<KnownTicket> jobs =
-                situation.tickets().stream().filter(KnownTicket::isAssigned).toList();
-        return OUTER_NUMBER
-                .matcher(message.text().strip())
-                .results()
-                .map(MatchResult::group)
-                .filter(number -> jobs.stream()
-                        .noneMatch(job -> message.text().contains(job.number())
-                                || job.place().contains(number)))
-                .findFirst();
     }
 
     /** 下雨了，去不了 shares a word with a leaking roof, and does not point at it. */
@@ -232,39 +204,12 @@ public record ScheduleBuilder(Situation situation, Message message) {
 
     private List<KnownTicket> ticketsFor(Label label) {
         return situation.tickets().stream()
-                .filter(ticket -> ticket.isAssigned() == (label.verb() == Verb.WORK))
+                .filter(ticket -> label.verb() == Verb.WORK ? ticket.isOpenJob() : !ticket.isAssigned())
                 .toList();
     }
 
-    /** A number comes before a place, and a place before a thing. Only an assignee's jobs are named by these. */
-    private List<KnownTicket> namedIn(String words, List<KnownTicket> tickets) {
-        // 1014改成明天 corrects the time, and names the job before that.
-        String meant = words.contains("不是") ? CorrectionParser.withoutNegatedPart(words) : words;
-        List<String> numbers = List.of(meant.split("[^0-9]+"));
-        List<Candidate> places = message.words(meant).place().places();
-        List<Predicate<KnownTicket>> clues = List.of(
-                ticket -> numbers.contains(ticket.number()),
-                ticket -> ticket.isAssigned()
-                        && numbers.stream()
-                                .anyMatch(room -> room.length() >= SHORTEST_ROOM
-                                        && ticket.place().contains(room)),
-                ticket -> ticket.isAssigned() && places.stream().anyMatch(place -> ticket.isWithin(place.name())));
-        List<KnownTicket> named = List.of();
-        for (Predicate<KnownTicket> clue : clues) {
-            List<KnownTicket> fitting = (named.isEmpty() ? tickets : named)
-                    .stream().filter(KnownTicket::isOpen).filter(clue).toList();
-            named = fitting.isEmpty() ? named : fitting;
-        }
-        List<KnownTicket> left = named.isEmpty() ? tickets : named;
-        TreeMap<Long, List<KnownTicket>> byWords = left.stream()
-                .filter(KnownTicket::isAssigned)
-                .collect(Collectors.groupingBy(
-                        ticket -> SharedCharacters.sharedWords(meant, ticket.words()),
-                        TreeMap::new,
-                        Collectors.toList()));
-        return byWords.isEmpty() || byWords.lastKey() == 0
-                ? named
-                : byWords.lastEntry().getValue();
+    private JobNames names() {
+        return new JobNames(situation, message);
     }
 
     /** Returns the ticket of the last message, unless that is long ago or came together with another. */

@@ -9,10 +9,12 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.JobSteps;
 
 /** Reads assignees' commands, tapped or typed, such as 接单 or 办结 1013 换了灯泡, and the code that links an account. */
 final class WorkCommandReader {
@@ -23,6 +25,10 @@ final class WorkCommandReader {
 
     private static final Pattern LINK_CODE =
             Pattern.compile("(?:绑定|邀请码)(?:[:：\\s]*([A-Za-z2-9]{4}[-— ]?[A-Za-z2-9]{4}))?");
+
+    private static final Pattern HAND_OVER =
+            Pattern.compile("转给(?!居民|住户|业主|社区|物业|街道)(?:[老小]\\p{IsHan}|\\p{IsHan}师傅)吧?");
+    private static final Pattern UP_OR_BACK = Pattern.compile("(?:(?<up>往?上报)|撤回|撤销(?:办结)?) ?(?<number>[0-9]{4,9})?");
 
     private static final Map<String, String> ACTIONS = actionsByWord();
 
@@ -79,10 +85,41 @@ final class WorkCommandReader {
             return Optional.of(new GeneralCommand.Work(tapped.group(1), tapped.group(2), "", true));
         }
         Matcher typed = COMMAND.matcher(message.text());
-        return typed.matches() ? typed(typed, situation.isAskedBy("work")) : Optional.empty();
+        return onCard(message, situation)
+                .or(() -> typed.matches() ? typed(typed, situation) : aboutOwnJob(message.text(), situation));
     }
 
-    private static Optional<Command> typed(Matcher typed, boolean asked) {
+    /** The id of a link under a job's card is the ticket's number. */
+    private static Optional<Command> onCard(Message message, Situation situation) {
+        return JobSteps.TAPPABLE.stream()
+                .filter(step -> message.tap().matches("[0-9]{4,9}")
+                        && message.text().equals(situation.texts().render("caption-" + step, Map.of())))
+                .findFirst()
+                .map(step -> new GeneralCommand.Work(step, message.tap(), "", true));
+    }
+
+    /** Colleagues also withdraw their own reports, and report what they see with 上报. So these words need a job that they fit. */
+    private static Optional<Command> aboutOwnJob(String text, Situation situation) {
+        if (situation.jobs().stream().anyMatch(KnownTicket::isOpen)
+                && HAND_OVER.matcher(text).matches()
+                && !situation.isAskedBy("work")) {
+            return Optional.of(new GeneralCommand.Work(JobSteps.HAND_OVER, "", text, true));
+        }
+        Matcher typed = UP_OR_BACK.matcher(text);
+        if (!typed.matches()) {
+            return Optional.empty();
+        }
+        boolean up = typed.group("up") != null;
+        String number = typed.group("number");
+        return situation.tickets().stream()
+                .filter(ticket -> number == null || ticket.number().equals(number))
+                .limit(number == null ? 1 : 2)
+                .filter(ticket -> ticket.isAssigned() && ticket.isOpen() == up)
+                .findFirst()
+                .map(job -> new GeneralCommand.Work(up ? JobSteps.ESCALATE : JobSteps.UNDO, job.number(), "", true));
+    }
+
+    private static Optional<Command> typed(Matcher typed, Situation situation) {
         String action = Objects.requireNonNull(ACTIONS.get(typed.group("word")));
         if (typed.group("number") != null) {
             return Optional.of(new GeneralCommand.Work(
@@ -90,8 +127,12 @@ final class WorkCommandReader {
         }
         boolean certain = UNAMBIGUOUS_WORDS.contains(typed.group("word"));
         String words = Objects.requireNonNullElse(typed.group("words"), "").strip();
-        // 修好了 may also answer the question about the result, and residents say 修好了，谢谢.
-        return (words.isEmpty() ? asked : !certain)
+        // The model finds the job that a bare 修好了 means, and the bot then asks once.
+        if (!certain && action.equals(JobSteps.RESOLVE)) {
+            return Optional.empty();
+        }
+        // 办不了 may also answer a question, and 开始 may begin any sentence.
+        return (words.isEmpty() ? situation.isAskedBy("work") : !certain)
                 ? Optional.empty()
                 : Optional.of(new GeneralCommand.Work(action, "", words, certain));
     }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
@@ -19,6 +20,7 @@ import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.interpreter.command.ToResident;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.IllegalTicketActionException;
@@ -35,6 +37,7 @@ import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.notification.TicketViewers;
 import org.bandeng.ticket.routing.Routing;
 import org.bandeng.ticket.staff.MentionException;
+import org.bandeng.ticket.staff.Mentions;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -58,6 +61,7 @@ class AssigneeCommands {
     private final TicketFormatter formatter;
     private final TicketViewers viewers;
     private final ColleagueWords colleagueWords;
+    private final Colleagues colleagues;
     private final Clock clock;
 
     /** Executes a command. The outcome reports success or failure and the ticket's state. */
@@ -126,7 +130,21 @@ class AssigneeCommands {
     private Mono<Result> applyUnlessSecret(DialogAction.Work work, Ticket ticket, Actor who, MessageContext context) {
         return READ_BY_RESIDENT.contains(work.command()) && ToResident.asksForSecrecy(work.note())
                 ? colleagueWords.note(work.note(), ticket, who).map(noted -> new Result(noted, false, "", true))
-                : apply(work, ticket, who, context).map(Result::of);
+                : acceptOwn(work, ticket, who)
+                        .flatMap(taken -> apply(work, taken, who, context))
+                        .map(Result::of);
+    }
+
+    /** Any step of the work accepts the job. A step that tells the resident who has it needs no message before it. */
+    private Mono<Ticket> acceptOwn(DialogAction.Work work, Ticket ticket, Actor who) {
+        boolean step = JobSteps.isWork(work.command()) || work.command().equals(JobSteps.EXPLAIN);
+        if (!step || !ticket.allows(TicketAction.ACCEPT, who) || !Objects.equals(who.staff(), ticket.assignee())) {
+            return Mono.just(ticket);
+        }
+        return change(
+                ticket,
+                TicketCommand.of(TicketAction.ACCEPT, who, "")
+                        .withPrivate(work.command().equals(JobSteps.START) && !ticket.urgent()));
     }
 
     private Mono<Result> sendOrNote(String words, Ticket ticket, Actor who, MessageContext context) {
@@ -176,9 +194,9 @@ class AssigneeCommands {
                                 ticket.allows(TicketAction.RESUME) ? TicketAction.RESUME : TicketAction.START,
                                 who,
                                 ""));
-            case "wait-resident" -> change(ticket, holdCommand(work, who, OnHold.Reason.RESIDENT, context));
-            case "wait-parts" -> change(ticket, holdCommand(work, who, OnHold.Reason.PARTS, context));
-            case "wait-office" -> change(ticket, holdCommand(work, who, OnHold.Reason.OFFICE, context));
+            case "wait-resident" -> hold(ticket, holdCommand(work, who, OnHold.Reason.RESIDENT, context));
+            case "wait-parts" -> hold(ticket, holdCommand(work, who, OnHold.Reason.PARTS, context));
+            case "wait-office" -> hold(ticket, holdCommand(work, who, OnHold.Reason.OFFICE, context));
             case "note" -> change(ticket, TicketCommand.of(TicketAction.NOTE, who, work.note()));
             case DialogAction.Work.INTERNAL_NOTE -> colleagueWords.note(work.note(), ticket, who);
             case "tell-resident" -> colleagueWords.send(work.note(), ticket, who);
@@ -207,17 +225,24 @@ class AssigneeCommands {
         return TicketCommand.hold(who, what, OnHold.untilEvening(work.days(), longest, clock), work.note());
     }
 
+    /** A job that waits already gets the new reason and the new end. */
+    private Mono<Ticket> hold(Ticket ticket, TicketCommand hold) {
+        return (ticket.allows(TicketAction.RESUME) && !Mentions.containsMention(hold.note())
+                        ? change(
+                                ticket,
+                                TicketCommand.of(TicketAction.RESUME, hold.actor(), "")
+                                        .inPrivate())
+                        : Mono.empty())
+                .then(Mono.defer(() -> change(ticket, hold)));
+    }
+
     private Mono<Ticket> change(Ticket ticket, TicketCommand command) {
         return ticketService.change(ticket.number(), command);
     }
 
     /** Finds a colleague by name. Returns empty unless exactly one matches. */
     private Mono<StaffId> colleague(String name) {
-        return staff.findByName(name.strip(), 2)
-                .collectList()
-                .filter(all -> all.size() == 1)
-                .map(all -> all.get(0).id())
-                .filterWhen(staff::isAssignable);
+        return colleagues.namedIn(name).map(StaffMember::id).filterWhen(staff::isAssignable);
     }
 
     private Input.Outcome outcome(Ticket ticket, Result result, MessageContext context) {

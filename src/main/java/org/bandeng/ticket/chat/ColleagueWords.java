@@ -8,17 +8,17 @@ import java.util.Objects;
 import java.util.function.BinaryOperator;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Clauses;
+import org.bandeng.chinese.Markup;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.conversation.history.Transcript;
-import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.QuestionForms;
+import org.bandeng.interpreter.clause.JobWords;
 import org.bandeng.interpreter.command.ToResident;
-import org.bandeng.nlu.privacy.IdentifyingText;
 import org.bandeng.notification.Notice;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
@@ -55,11 +55,7 @@ class ColleagueWords implements ChatFeature {
     Mono<String> forResident(String words, Ticket ticket, Actor author, MessageContext context) {
         // The answer to 是谁家的狗 tells of a neighbour, so such words and confidential tickets always need the tap.
         boolean confidential = Confidentiality.of(context.release().scripts()).covers(ticket);
-        boolean mayAnswer = !confidential
-                && !QuestionForms.isQuestion(words)
-                && !ToResident.speaksOfThem(words)
-                && IdentifyingText.find(words).isEmpty()
-                && !NeighbourComplaint.pointsAtNeighbour(words);
+        boolean mayAnswer = !confidential && !QuestionForms.isQuestion(words) && JobWords.isImpersonal(words);
         return Mono.justOrEmpty(ToResident.wordsOf(words))
                 // A second clause may be an aside: 告诉住户我明天去，别说是老王家的.
                 .filter(meant -> !confidential || Clauses.of(meant).size() == 1)
@@ -96,6 +92,15 @@ class ColleagueWords implements ChatFeature {
         return ticketService.change(
                 ticket.number(),
                 TicketCommand.of(TicketAction.NOTE, author, words).inPrivate());
+    }
+
+    /** Keeps the words of a confirmed step, unless the question about it has kept them. */
+    Mono<Void> noteOnce(String words, Ticket ticket, Actor author) {
+        return tickets.history(ticket)
+                .takeLast(2)
+                .any(event -> event.isPrivate() && event.note().equals(Markup.strip(words)))
+                .flatMap(kept ->
+                        kept ? Mono.empty() : note(words, ticket, author).then());
     }
 
     /** Names the note that a ticket has just got, so that a tap on an earlier receipt cannot send a later note. */

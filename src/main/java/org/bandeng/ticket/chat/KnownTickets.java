@@ -74,18 +74,27 @@ class KnownTickets implements TicketSource, ArrivalSource {
                        where m.ticket_id = t.id and m.resident_id = who.sender_id and m.notice = 'work-offered'
                        order by m.id desc limit 1), false) as offer_waits,
                    coalesce((select case when m.direction = 'in' or m.reply_to is not null then 'THEIRS'
-                           when (d.status is null or %3$s) and not exists (
-                               select 1 from message later where later.resident_id = who.sender_id and later.id > m.id
-                               and later.id <> who.message_id and later.direction = 'in' and later.kind <> 'event'
-                               and later.created_at >= coalesce(d.sent_at, m.created_at)) then 'OURS' else 'PAST' end
+                           when not (d.status is null or %3$s) or exists (
+                                     select 1 from message later
+                                     where later.resident_id = who.sender_id and later.id > m.id and later.id <> who.message_id
+                                       and later.direction = 'in' and later.kind <> 'event'
+                                       and later.created_at >= coalesce(d.sent_at, m.created_at)) then 'PAST'
+                                 when t.status in ('accepted', 'in_progress', 'waiting')
+                                      and m.notice in ('staff-message', 'progress', 'waiting-resident') then 'ASSIGNEES'
+                                 else 'OURS' end
                        from message m left join delivery d on d.message_id = m.id
-                       where not k.assigned and m.resident_id = who.sender_id and m.ticket_id = t.id and m.kind <> 'report'
+                       where m.resident_id = who.sender_id and m.ticket_id = t.id and m.kind <> 'report'
                        order by m.id desc limit 1), 'THEIRS') as last_word
             from ((select id, false as assigned from ticket where resident_id = who.sender_id
                    union select ticket_id, false from ticket_follower where resident_id = who.sender_id order by 1 desc limit %1$d)
                   union all
                   (select t.id, true from ticket t join staff s on s.id = t.assignee_id
-                   where who.staff and s.resident_id = who.sender_id and t.open order by t.updated_at desc limit %1$d)) k,
+                   where who.staff and s.resident_id = who.sender_id and t.open order by t.updated_at desc limit %1$d)
+                  union all
+                  (select t.id, true from staff s,
+                       lateral (select id, status from ticket where assignee_id = s.id
+                                order by (urgent and open) desc, updated_at desc limit %1$d) t
+                   where who.staff and s.resident_id = who.sender_id and t.status = 'resolved')) k,
             lateral (%2$s where t.id = k.id offset 0) t,
             lateral (select max(asked_at + (
                          select coalesce(d.sent_at, d.due_at) - m.created_at from message m join delivery d on d.message_id = m.id
@@ -159,7 +168,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
                 .flatMap(rows -> {
                     Instant now = clock.instant();
                     return Flux.fromIterable(rows)
-                            .filter(row -> !(row.offerWaits && isBareAnswer(context)))
+                            .filter(row -> !(row.offerWaits && isBareAnswer(context)) && !row.isOldJob(now))
                             .concatMap(row -> withTriage(row, row.toTicket(context, now, clock.getZone())))
                             .collectList();
                 });
@@ -210,6 +219,13 @@ class KnownTickets implements TicketSource, ArrivalSource {
             boolean proposalArrived,
             boolean offerWaits,
             String lastWord) {
+
+        /** A resolved job can be talked about, and taken back, for the rest of the conversation. */
+        boolean isOldJob(Instant now) {
+            return assigned
+                    && !stored.ticket().status().isOpen()
+                    && toldAt.plus(KnownTicket.ONE_CONVERSATION).isBefore(now);
+        }
 
         KnownTicket toTicket(MessageContext context, Instant now, ZoneId zone) {
             Ticket ticket = stored.ticket();

@@ -3,11 +3,14 @@ package org.bandeng.ticket.chat;
 import java.text.Normalizer;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.WaitingDays;
 import org.bandeng.community.LinkCodes;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -16,12 +19,14 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.handler.CommandHandler;
 import org.bandeng.conversation.handler.CommandHandlers;
+import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
@@ -59,13 +64,41 @@ class WorkHandlers implements CommandHandlers {
     private final Clock clock;
     private final TicketViewers viewers;
     private final DialogRunner dialogs;
+    private final JobReplies replies;
+    private final Colleagues colleagues;
 
     @Override
     public List<CommandHandler<?>> handlers() {
         return List.of(
-                CommandHandler.of(GeneralCommand.Work.class, (work, context) -> run(event(work, context), context)),
+                CommandHandler.of(GeneralCommand.Work.class, this::handle),
                 CommandHandler.of(
                         GeneralCommand.LinkAccount.class, (link, context) -> run(link(link.code(), context), context)));
+    }
+
+    private Mono<TurnResult> handle(GeneralCommand.Work work, MessageContext context) {
+        StoredConversation unasked =
+                context.isInAssigneeDialog() ? context.before().withoutTop() : context.before();
+        return staff.findByResident(context.sender())
+                .flatMap(member -> replies.take(work, member, context))
+                .map(parts -> TurnResult.silent(unasked).withParts(parts))
+                .switchIfEmpty(Mono.defer(
+                        () -> run(event(work, context).flatMap(event -> withAnswers(event, work)), context)));
+    }
+
+    /** The script does not ask for what the words have said. After a confirmation, it asks for no days either. */
+    private Mono<Input.Event> withAnswers(Input.Event event, GeneralCommand.Work work) {
+        Map<String, String> known = new HashMap<>(event.known());
+        if (JobSteps.HOLDS.contains(work.action())) {
+            WaitingDays.in(work.words(), LocalDate.now(clock))
+                    .or(() -> Optional.of(WaitingDays.USUAL)
+                            .filter(any -> !work.told().isEmpty()))
+                    .ifPresent(days -> known.put("days", String.valueOf(days)));
+        }
+        return Mono.just(work)
+                .filter(any -> work.action().equals(JobSteps.HAND_OVER) && Colleagues.namesRecipient(work.words()))
+                .flatMap(any -> colleagues.namedIn(work.words()))
+                .doOnNext(colleague -> known.put("who", colleague.name()))
+                .then(Mono.fromSupplier(() -> event(known, event.offered())));
     }
 
     /** A new command replaces the open question of the one before. */
@@ -78,7 +111,12 @@ class WorkHandlers implements CommandHandlers {
         if (work.action().equals("photo")) {
             return workedOn(context).map(fit -> oneOf(fit, "photo", "", context));
         }
-        String note = meaningfulNote(work.action(), work.words(), context);
+        String note = work.told().isEmpty() ? meaningfulNote(work.action(), work.words(), context) : work.told();
+        if (List.of(JobSteps.ASIDE, JobSteps.CARD, JobSteps.UNDO, JobSteps.ESCALATE)
+                .contains(work.action())) {
+            // The script does not know these, and they come here only for somebody else's job.
+            return Mono.just(event(variables(context, "list", work.ticket()), List.of()));
+        }
         return staff.findByResident(context.sender())
                 .flatMap(member -> work.ticket().isEmpty()
                         ? forAssignedTickets(context, member, work.action(), work.certain(), note)
@@ -126,7 +164,7 @@ class WorkHandlers implements CommandHandlers {
                 .map(ticket -> {
                     known.putAll(
                             formatter.scriptVariables(ticket, context.release().notices()));
-                    if (mustBeAcceptedFirst(ticket, command)) {
+                    if (!member.id().equals(ticket.assignee()) && mustBeAcceptedFirst(ticket, command)) {
                         known.put("command", "accept-first");
                     }
                     return event(known, List.of());
@@ -142,7 +180,8 @@ class WorkHandlers implements CommandHandlers {
             MessageContext context, StaffMember member, String command, boolean certain, String said) {
         return tickets.assignedTo(member.id())
                 .filter(ticket -> !ACTIONS.containsKey(command)
-                        || ACTIONS.get(command).stream().anyMatch(ticket::allows))
+                        || ACTIONS.get(command).stream().anyMatch(ticket::allows)
+                        || mustBeAcceptedFirst(ticket, command))
                 .collectList()
                 // A sender without a matching ticket says 修好了 as a resident.
                 .filter(fit -> certain || !fit.isEmpty())

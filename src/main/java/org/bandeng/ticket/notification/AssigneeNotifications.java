@@ -196,6 +196,12 @@ class AssigneeNotifications {
         TicketEvent event = change.event();
         Ticket ticket = change.after();
         String notice = change.toDispatchers();
+        if (event.returnsToResolverOf(change.before())) {
+            return askedToAssign(change)
+                    .filter(member -> !member.id().equals(ticket.assignee()))
+                    .concatMap(member -> pushes.sendAddition(member, "work-returned", event, event.note()))
+                    .then();
+        }
         return switch (notice) {
             case UNASSIGNED ->
                 askedToAssign(change)

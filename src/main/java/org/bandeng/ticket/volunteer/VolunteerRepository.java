@@ -92,6 +92,11 @@ public class VolunteerRepository implements PersonalDataStore, ParticipationSour
                 name,
                 skills);
     }
+    /** Returns whether a resident has offered a skill, confirmed or not. */
+    public Mono<Boolean> isOffered(ResidentId resident) {
+        return sql.queryFirst(Boolean.class, "select exists (select from volunteer where resident_id = $1)", resident);
+    }
+
     /** Removes a volunteer; empty if the resident was none. */
     public Mono<Volunteer> remove(ResidentId resident) {
         return sql.queryFirst(Volunteer.class, "delete from volunteer where resident_id = $1 returning *", resident);

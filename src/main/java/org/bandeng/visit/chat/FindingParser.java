@@ -15,7 +15,7 @@ final class FindingParser {
     private static final String OWN_EFFORT = "敲[0-9十分钟的里屋面家老门窗了过也都还是叫喊拍按铃人他她半天好很久几两三多次遍声下一直阵会，,\\s]{0,8}";
 
     private static final String NO_ANSWER =
-            "[没无]有?人(?:应|答|开门|在)|[没不]开门|" + KNOCKING + "(?:没|不)有?(?:人|动静|反应|应|开)|没有?[见看][到着]人?|家里没人|不在家";
+            "[没无]有?人(?:应|答|开门|在)|[没不]开门|" + KNOCKING + "(?:没|不)有?(?:人|动静|反应|应|开)|没有?[见看][到着]人?|家里没人|(?:不|没有?)在家";
     private static final String REACHED = "打通了|电话通了|联系[上到]了|接电话了";
     private static final String SEEN = "已经?看望|看望过?了|[见看][到着](?:人|她|他|老人)了|见[到着过]了|(?:去看?|看)过了|找到人?了";
 

@@ -15,11 +15,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.ChineseNumerals;
+import org.bandeng.chinese.Clauses;
+import org.bandeng.chinese.SharedCharacters;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatCommand.Arguments;
 import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.conversation.history.Attachments;
+import org.bandeng.dialog.YesNo;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.ticket.Ticket;
@@ -40,6 +44,9 @@ class VolunteerCommands implements ChatFeature {
     private static final Pattern WISH =
             Pattern.compile("^(?:[^,，\\s]{0,10}(?:志愿者|能人)(?:报名)?[吗啊]?|我(?=[会是懂]))[:：,，。?？\\s]*");
 
+    private static final String JOIN = "volunteer-join";
+    private static final String LEAVE = "volunteer-leave-confirm";
+
     private final VolunteerService service;
     private final VolunteerRepository volunteers;
     private final TicketRepository tickets;
@@ -48,15 +55,32 @@ class VolunteerCommands implements ChatFeature {
     @Override
     public List<ChatCommand> commands() {
         return List.of(
-                ChatCommand.learned(
-                        "volunteer-offer",
-                        (said, context) -> offer(new Arguments(0, skillsIn(said.words()), ""), context)),
+                ChatCommand.learned("volunteer-offer", this::wish),
+                ChatCommand.of(
+                        JOIN,
+                        (said, context) -> YesNo.isYes(said.words())
+                                ? offer(new Arguments(0, said.comment(), ""), context)
+                                : Mono.just(Notice.of("volunteer-unchanged")).filter(any -> YesNo.isNo(said.words())),
+                        SPOKEN),
                 ChatCommand.of(
                         "volunteer-skills",
                         (said, context) -> context.isReport(said.words()) ? Mono.empty() : offer(said, context)),
-                ChatCommand.learned("volunteer-leave", (arguments, context) -> volunteers
-                        .remove(context.sender())
-                        .map(left -> Notice.of("volunteer-left"))),
+                ChatCommand.learned(
+                        "volunteer-leave",
+                        (said, context) -> context.release().notices().isListed("volunteer-leave", said.words())
+                                ? leave(context)
+                                : Mono.just(Notice.of(LEAVE)
+                                                .asking(ChatQuestion.choice(LEAVE, 0)
+                                                        .asFollowUp()))
+                                        .filterWhen(any -> volunteers.isOffered(context.sender()))),
+                ChatCommand.of(
+                        LEAVE,
+                        (said, context) -> said.option() == 1 && said.comment().isEmpty()
+                                ? leave(context)
+                                : Mono.just(Notice.of("volunteer-unchanged")),
+                        ChatCommand.Flag.STRICT),
+                ChatCommand.learned(GeneralCommand.Feature.OWN_TASK, this::namedTask),
+                ChatCommand.of(VolunteerService.TASK + ChatCommand.REMARK, this::noteOnTask, SPOKEN),
                 ChatCommand.learned("volunteer-list", this::open),
                 ChatCommand.of(
                         VolunteerService.REQUEST,
@@ -69,9 +93,44 @@ class VolunteerCommands implements ChatFeature {
                         PICTURES),
                 ChatCommand.of(VolunteerService.REQUEST + ChatCommand.REMARK, this::replyInWords, SPOKEN),
                 ChatCommand.forNotes(VolunteerService.REQUEST, this::replyInWords),
-                ChatCommand.forNotes(
-                        VolunteerService.TASK,
-                        (said, context) -> about(said, context, (ticket, own) -> note(ticket, own, said))));
+                ChatCommand.forNotes(VolunteerService.TASK, this::noteOnTask));
+    }
+
+    /** No guess makes a volunteer, so words that do not begin with a listed phrase are asked about. */
+    private Mono<Notice> wish(Arguments said, MessageContext context) {
+        String skills = skillsIn(said.words());
+        return skills.length() < 2
+                        || context.release()
+                                .notices()
+                                .isListed(
+                                        "volunteer-offer",
+                                        Clauses.itemized(said.words()).get(0))
+                ? offer(new Arguments(0, skills, ""), context)
+                : Mono.just(Notice.of(JOIN)
+                        .with("text", skills)
+                        .asking(ChatQuestion.of(TEXT, JOIN, 0).withContext(skills)));
+    }
+
+    private Mono<Notice> leave(MessageContext context) {
+        return volunteers.remove(context.sender()).map(left -> Notice.of("volunteer-left"));
+    }
+
+    /** A job stays the subject of the words that name its thing, however much they sound like a report. */
+    private Mono<Notice> namedTask(Arguments said, MessageContext context) {
+        return volunteers
+                .assignmentsOf(context.sender())
+                .filter(own -> own.status() == TAKEN)
+                .concatMap(own -> Mono.justOrEmpty(own.ticketNumber()).flatMap(tickets::byNumber))
+                .filter(ticket ->
+                        ticket.status().isOpen() && SharedCharacters.sharedWords(said.words(), ticket.words()) > 0)
+                .next()
+                .flatMap(ticket -> noteOnTask(new Arguments(ticket.number().value(), said.words(), ""), context));
+    }
+
+    /** The common fallback: the assignee gets the words, and the volunteer says with one word whether the job is done. */
+    private Mono<Notice> noteOnTask(Arguments said, MessageContext context) {
+        return about(said, context, (ticket, own) -> note(ticket, own, said)
+                .map(noted -> own.status() == TAKEN ? VolunteerService.task("volunteer-task-noted", ticket) : noted));
     }
 
     /** Words that do not plainly agree reach the assignee, and the request stays open. */

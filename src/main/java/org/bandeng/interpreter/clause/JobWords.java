@@ -1,0 +1,57 @@
+package org.bandeng.interpreter.clause;
+
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bandeng.dialog.NeighbourComplaint;
+import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.command.JobSteps;
+import org.bandeng.interpreter.command.ToResident;
+import org.bandeng.interpreter.command.Verb;
+import org.bandeng.interpreter.learned.Labeller;
+import org.bandeng.interpreter.learned.TurnSituation;
+import org.bandeng.nlu.privacy.IdentifyingText;
+
+/** Reads a colleague's words as if they had only this job, and nothing had been asked. */
+public record JobWords(Clause said, KnownTicket job) {
+
+    /** A longer clause may hide a remark that no pause sets off. */
+    private static final int LONGEST_PUBLIC = 16;
+
+    /** Returns the probability that the words take one of these steps. */
+    public double probability(Predicate<String> step) {
+        TurnSituation.Ticket only = new TurnSituation.Ticket(
+                "t1", job.script(), job.words(), job.place(), "5m", "accepted", "assigned", false, 0, null);
+        return said.readAlone(new TurnSituation(null, true, false, null, null, List.of(only), null)).stream()
+                .filter(reading -> reading.labels().stream()
+                        .anyMatch(label -> label.verb() == Verb.WORK && step.test(label.kind())))
+                .mapToDouble(Labeller.Reading::probability)
+                .sum();
+    }
+
+    /** Returns the clauses that only tell of the step and speak of no person, so that the resident may read them; empty if there are none. */
+    public String forResident(String step) {
+        return ToResident.asksForSecrecy(said.text())
+                ? ""
+                : said.parts().stream()
+                        .filter(part ->
+                                part.length() <= LONGEST_PUBLIC && isImpersonal(part.text()) && !part.contains("@"))
+                        .filter(part -> new JobWords(part, job).probability(step::equals) >= Thresholds.TO_ACT)
+                        .map(Clause::text)
+                        .collect(Collectors.joining("，"));
+    }
+
+    /** Returns whether a clause is probably a remark that the resident should not read. */
+    public boolean hasAside() {
+        return said.parts().stream()
+                .anyMatch(part -> new JobWords(part, job).probability(JobSteps.ASIDE::equals) >= Thresholds.LIKELY);
+    }
+
+    /** Returns whether the words tell of neither the resident nor a neighbour. */
+    public static boolean isImpersonal(String words) {
+        return !ToResident.speaksOfThem(words)
+                && IdentifyingText.find(words).isEmpty()
+                && !NeighbourComplaint.pointsAtNeighbour(words);
+    }
+}

@@ -1,0 +1,63 @@
+package org.bandeng.interpreter.command;
+
+import java.util.List;
+import java.util.Set;
+
+/** Names the actions of {@link GeneralCommand.Work} that more than one class knows, and sorts them by their effect. */
+public final class JobSteps {
+
+    public static final String LIST = "list";
+    public static final String ACCEPT = "accept";
+    public static final String START = "start";
+    public static final String RESOLVE = "resolve";
+    public static final String EXPLAIN = "explain";
+    public static final String ESCALATE = "escalate";
+    public static final String HAND_OVER = "hand-over";
+
+    /** Takes a resolution back. */
+    public static final String UNDO = "undo";
+
+    /** Notes the words and shows the job's card. The resident never gets them. */
+    public static final String ASIDE = "aside";
+
+    /** Like {@link #ASIDE}, for words that ask for what the card has. */
+    public static final String CARD = "card";
+
+    /** Like {@link #ASIDE}, but words that are plainly for the resident are sent to them. */
+    public static final String TELL_RESIDENT = "tell-resident";
+
+    /** Ends the name of a step that is for several jobs at once. */
+    public static final String ALL = "-all";
+
+    public static final Set<String> HOLDS = Set.of("wait-resident", "wait-parts", "wait-office");
+
+    /** The steps that a card may offer. Each has a notice {@code caption-STEP}. */
+    public static final List<String> TAPPABLE = List.of(ACCEPT, "decline", HAND_OVER, RESOLVE, EXPLAIN, ESCALATE, UNDO);
+
+    private JobSteps() {}
+
+    /** Returns the step that each of the jobs takes. */
+    public static String single(String step) {
+        return step.replace(ALL, "");
+    }
+
+    /** Returns whether the resident reads the words of the step. */
+    public static boolean isPublic(String step) {
+        return HOLDS.contains(step) || step.equals(RESOLVE) || step.equals(EXPLAIN);
+    }
+
+    /** Returns whether the step only keeps the words. */
+    public static boolean isNote(String step) {
+        return List.of(ASIDE, CARD, TELL_RESIDENT).contains(step);
+    }
+
+    /** Returns whether the step gives the job to somebody else. */
+    public static boolean passesOn(String step) {
+        return List.of("decline", HAND_OVER, ESCALATE).contains(step);
+    }
+
+    /** Returns whether only somebody who works on the job takes the step, so that it accepts the job. */
+    public static boolean isWork(String step) {
+        return HOLDS.contains(step) || List.of(START, RESOLVE, "note", "photo").contains(step);
+    }
+}

@@ -78,26 +78,28 @@ work-danger-unanswered: |-
   还没有按紧急情况开单，对话在收件箱里。
 danger-no-home: 没有登记
 # 选好几件里的全部。
-all-words: 都撤/都撤了/都撤回/全撤/全撤了/全部撤回/全部/都是/全都是/都取消/全部取消/都不要了/都不用了/两个都撤/两个都是/两个都不用了/两个都取消/三个都撤/都好了/都解决了/都办结/都接
+all-words: 都撤/都撤了/都撤回/全撤/全撤了/全部撤回/全部/都是/全都是/都取消/全部取消/都不要了/都不用了/两个都撤/两个都是/两个都不用了/两个都取消/三个都撤/都好了/都解决了
 # 办单的人用自己的话说的，先问一句再办。
-# 猜到同事要办的一步，先问一句。{title} 是编号、地点和毛病，{name} 是下面的 work-action-，{note} 是 work-confirm-told。
-work-job: 编号 {ticket.number}（{ticket.place}，{summary}）
-work-ask: "{title}要{name}吗？{note}要请回复“是”，不要请回复“不是”。"
-work-confirm-which: |-
+# 猜到同事要办的一步，先问一句。{title} 是编号、地点和毛病，{name} 是下面的 work-action-，{note} 是 job-confirm-told。
+job-line: 编号 {ticket.number}（{ticket.place}，{summary}）
+work-ask: "{title}要{name}吗？{note}对就回复“是”，不对回复“不是”。"
+job-confirm-which: |-
   要{name}的是哪一单？回复前面的数字就行。{note}
   {list}
-work-confirm-all: |-
+job-confirm-all: |-
   这几单都要{name}吗？{note}都是请回复“是”，只是其中几单就回复前面的数字。
   {list}
-work-confirm-told: 居民会看到“{text}”。
+job-confirm-told: 居民会看到“{text}”。
 # 同事的话不便给居民看时，居民看到的是这几句。
-work-told-resolve: 已经处理好了
-work-told-wait-resident: 要先跟您联系上
-work-told-wait-parts: 配件还没到
-work-told-wait-office: 要等那边先处理
-work-words: 要/要的/办结/结/结吧/结了/结了吧/结单/退吧/转吧/报吧/上报
+job-told-resolve: 已经处理好了
+job-told-wait-resident: 要先跟您联系上
+job-told-wait-parts: 配件还没到
+job-told-wait-office: 要等那边先处理
+work-words: 要/要的
+# 只在问要不要办结时算“是”。
+job-done-words: 办结/办结吧/结/结吧/结了/结了吧/结单
 work-denied: 好的，这一单不动。说的要是别的单，带上楼号或者是什么东西，再说一遍就行。
-work-passed-to-office: 这个我答不上来，已经转给办公室的同事，他们看到后会在这里回复您。
+job-passed-to-office: 这个我答不上来，已经转给办公室的同事，他们看到后会在这里回复您。
 work-action-accept: 接
 work-action-start: 记成“正在处理”
 work-action-explain: 按“办不了”结单，跟居民说明原因

@@ -231,6 +231,7 @@ negotiation-open: |-
   {list}
   有什么情况、什么方案，直接跟我说。只有主持的人看得到，给对方看之前我会先问您。回复“协商”看到哪一步。
 negotiation-member: 您参加了{name}：{title}。有什么诉求请直接说，主持人看得到，不显示是谁说的。协商期间您说的话都只给主持人；要报修，说完再回复“别的事”。
+negotiation-member-report: 您刚才的话还是只给主持人看。要报修，请先说哪里坏了，再回复“别的事”，我另外登记。
 negotiation-adviser: |-
   请您指导的{name}：{title}。有什么意见请直接说，主持人看得到。
   <a href="{page}">点这里看各方的方案</a>

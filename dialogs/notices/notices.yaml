@@ -74,23 +74,23 @@ caption-explain: 办不了
 caption-escalate: 往上报
 caption-undo: 撤销办结
 # 一单的卡片：同事随口说了一句，或者问这一单的情况，就发给他。{text} 是下面三句里的一句。
-work-card: |-
+job-card: |-
   地点：{ticket.place}
   问题：{summary}
   {text}
   现在：{ticket.status}
-work-card-title: 编号 {ticket.number}（{ticket.title}）是这样的：
-work-card-asked: 编号 {ticket.number}（{ticket.title}）的情况在下面。这句话要问居民，就回复“转给居民{number}”。
-work-card-number: 电话：{phone}（要完整号码，问我就行）
-work-card-number-sent: 电话：{phone}（完整号码另发一条给您）
-work-card-no-number: 居民没留电话。要捎话，就说“告诉住户”加上要说的话。
-work-card-ended: 已办结
+job-card-title: 编号 {ticket.number}（{ticket.title}）是这样的：
+job-card-asked: 编号 {ticket.number}（{ticket.title}）的情况在下面。这句话要问居民，就回复“转给居民{number}”。
+job-card-number: 电话：{phone}（要完整号码，问我就行）
+job-card-number-sent: 电话：{phone}（完整号码另发一条给您）
+job-card-no-number: 居民没留电话。要捎话，就说“告诉住户”加上要说的话。
+job-card-ended: 已办结
 work-number: 编号 {ticket.number}（{ticket.place}）的电话：{phone} {name}
-work-undone: 好的，编号 {ticket.number}（{ticket.title}）改回没办完了，我这就告诉居民。
-work-not-undone: 编号 {ticket.number}（{ticket.title}）现在没有办结可以撤销。
-work-escalate-reason: 办不了，请上一级安排
-work-escalated: 编号 {ticket.number}（{ticket.title}，{ticket.place}）报给{ticket.office}了，没有结单，由他们接着安排。我这就告诉居民。
-work-not-escalated: 编号 {ticket.number}（{ticket.title}）现在没法再往上报，请直接找办公室商量。
+job-undone: 好的，编号 {ticket.number}（{ticket.title}）的办结撤销了，还在您手上，我这就告诉居民。
+job-not-undone: 编号 {ticket.number}（{ticket.title}）现在不能撤销办结。还没办好的话，请找办公室重新打开。
+job-escalate-reason: 办不了，请上一级安排
+job-escalated: 编号 {ticket.number}（{ticket.title}，{ticket.place}）报给{ticket.office}了，没有结单，由他们接着安排。我这就告诉居民。
+job-not-escalated: 编号 {ticket.number}（{ticket.title}）现在没法再往上报，请直接找办公室商量。
 work-returned: |-
   编号 {ticket.number}（{ticket.title}，{ticket.place}）居民说没办好，已经请原来的师傅再去看，请您留意。
   原话：{note}

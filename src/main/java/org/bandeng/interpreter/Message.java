@@ -86,9 +86,11 @@ public final class Message {
     /** Returns the words without their addresses, numbers and punctuation, which leaves what a report is about. */
     public String withoutAddress() {
         return unmasked(analyses()
-                .withoutAddress(Clauses.itemized(text).stream()
-                        .filter(clause -> analyses().personalData(clause).isEmpty())
-                        .collect(Collectors.joining("，"))));
+                        .withoutAddress(Clauses.itemized(text).stream()
+                                .filter(clause ->
+                                        analyses().personalData(clause).isEmpty())
+                                .collect(Collectors.joining("，"))))
+                .replaceFirst("^(?:的|我家)", "");
     }
 
     /** Returns a text, a command or a decision with the names put back. */

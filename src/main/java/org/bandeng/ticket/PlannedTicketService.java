@@ -104,4 +104,14 @@ public class PlannedTicketService {
                         .switchIfEmpty(Mono.error(() -> new ValidationException("tickets", "tickets"))))
                 .collectList();
     }
+
+    /** Returns whether {@link #resolve} would not fail for a ticket. */
+    public Mono<Boolean> isResolvable(TicketNumber number, StaffId staff) {
+        return tickets.byNumber(number)
+                .flatMap(ticket -> service.checkResolvable(ticket, TicketCommand.fixed(Actor.staff(staff), "")))
+                .thenReturn(true)
+                .onErrorReturn(
+                        problem -> problem instanceof PhotoMissingException || problem instanceof TasksOpenException,
+                        false);
+    }
 }

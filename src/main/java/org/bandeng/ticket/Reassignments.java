@@ -43,7 +43,10 @@ class Reassignments {
                         assignmentPolicy.manual(ticket, ticketCommand.level(), ticketCommand.assignee())));
             case DECLINE -> nextInLine(ticket, ticketCommand, assignmentPolicy);
             case ESCALATE ->
-                Mono.justOrEmpty(assignmentPolicy.aboveByHand(ticket))
+                Mono.justOrEmpty(
+                                isDisputeGivenUp(ticket, ticketCommand)
+                                        ? Optional.of(assignmentPolicy.manual(ticket, Level.COMMUNITY, null))
+                                        : assignmentPolicy.aboveByHand(ticket))
                         .map(ticketCommand::withAssignment)
                         .switchIfEmpty(Mono.error(() -> new IllegalTicketActionException(
                                 ticket, ticketCommand.action(), ticketCommand.actor())));
@@ -53,6 +56,13 @@ class Reassignments {
             default ->
                 assignmentOnReopen(ticket, ticketCommand, assignmentPolicy).map(ticketCommand::withAssignment);
         };
+    }
+
+    /** A steward who cannot settle a complaint about a neighbour needs the community office, and not a repairer. */
+    private static boolean isDisputeGivenUp(Ticket ticket, TicketCommand command) {
+        return command.actor().kind() == Actor.Kind.STEWARD
+                && ticket.level() == Level.BUILDING
+                && Confidentiality.DEFAULT.covers(ticket);
     }
 
     /**

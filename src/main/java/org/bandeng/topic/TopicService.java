@@ -270,13 +270,17 @@ public class TopicService implements JobHandler {
     /**
      * Publishes the result.
      *
-     * @param solved those of its reports that the convenor says are solved; a mediation resolves all of its tickets
+     * @param solved those of its reports that the convenor says are solved; a mediation resolves each of its tickets that needs no photo and has no open subtask
      */
     @Transactional
     public Mono<Void> finish(long id, String result, List<Long> solved, StaffId staff) {
         return topics.find(id)
                 .flatMap(topic -> topics.reports(id)
-                        .filter(number -> topic.closed() || solved.contains(number.value()))
+                        .filterWhen(
+                                number -> topic.closed()
+                                        ? plannedTickets.isResolvable(number, staff)
+                                        : Mono.just(solved.contains(number.value())),
+                                1)
                         .collectList()
                         // The result of a mediation is confidential.
                         .flatMap(numbers -> plannedTickets.resolve(

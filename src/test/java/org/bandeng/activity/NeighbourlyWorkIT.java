@@ -73,7 +73,8 @@ class NeighbourlyWorkIT extends TownStories {
 
         assertThat(auntLi.says("一共两个人")).contains("留了 2 个名额");
         assertThat(auntLi.says("改成磨刀吧")).contains("磨刀", "留了 2 个名额");
-        assertThat(auntLi.says("那天有事，我去不了了")).contains("取消了");
+        assertThat(auntLi.says("那天有事，我去不了了")).contains("是去不了了吗");
+        assertThat(auntLi.says("是")).contains("取消了");
         assertThat(program.rows("select 1 from activity_sign_up")).hasSize(1);
     }
 

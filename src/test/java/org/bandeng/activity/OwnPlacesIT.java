@@ -74,6 +74,15 @@ class OwnPlacesIT extends TownStories {
     }
 
     @Test
+    void aPlaceThatIsNamedLeavesAReportBehind() throws Exception {
+        serviceDay();
+        TicketNumber lamp = auntLi.reports("7号楼1单元楼道灯坏了");
+
+        assertThat(auntLi.says("周六我闺女来接我，理发去不成了")).contains("便民服务日");
+        assertThat(ticket(lamp).summary()).doesNotContain("理发");
+    }
+
+    @Test
     void thoseWhoComeAreToldWhatHasChangedAndAreRemindedOfTheNewDay() throws Exception {
         String activity = serviceDay();
         LocalDate sunday = today().plusDays(6);
@@ -109,12 +118,21 @@ class OwnPlacesIT extends TownStories {
 
     @Test
     void anOpinionThatBecameATicketCanBeTakenBack() throws Exception {
-        TicketNumber ticket = auntLi.reports("7号楼1单元门口车停得太乱了");
+        String topic = sends(
+                "/inbox/topics",
+                "",
+                "title=门口划停车位",
+                "place=7号楼",
+                "meetingAt=" + today().plusDays(2) + "T19:00",
+                "venue=花廊");
+        hears(auntLi, "停车位");
+        TicketNumber ticket = auntLi.reports("8号楼2单元门口有车堵着，停车位太乱了");
 
         assertThat(auntLi.says("我不是要投诉")).contains("撤回");
         auntLi.says("是");
 
         assertThat(ticket(ticket).status()).isEqualTo(TicketStatus.WITHDRAWN);
+        assertThat(page(topic).text()).contains("停车位太乱了");
     }
 
     @ParameterizedTest
@@ -131,6 +149,7 @@ class OwnPlacesIT extends TownStories {
 
         assertThat(page("/inbox/tickets/" + job).text()).contains("保险丝烧了");
         assertThat(program.rows("select 1 from ticket")).hasSize(1);
+        assertThat(wu.says("我家厨房插座也不通电了")).contains("登记好了");
     }
 
     @Test

@@ -61,7 +61,9 @@ class AbsenceCommands implements ChatFeature {
                 ChatCommand.of(CANCEL, (said, context) -> cancel(said.option(), "", context)),
                 ChatCommand.learned("duty-leave", (said, context) -> leave(said.words(), context)),
                 ChatCommand.learned(GeneralCommand.Feature.OWN_PLACE, (said, context) -> places.of(context.sender())
-                        .filter(own -> places.isNamed(own, said.words()))
+                        .filter(own -> said.comment().isEmpty()
+                                ? places.isNamed(own, said.words())
+                                : places.isCalled(own, said.words()))
                         .next()
                         .flatMap(own -> noted(own, said.words(), context))),
                 answer(ABSENT, this::giveUp),
@@ -95,9 +97,11 @@ class AbsenceCommands implements ChatFeature {
             List<Own> named =
                     all.stream().filter(own -> places.isNamed(own, words)).toList();
             List<Own> meant = named.isEmpty() ? all : named;
-            // A reason may stand before the phrase: 那天有事，我去不了了.
+            // A reason may stand before the phrase: 那天有事，我去不了了. With several seats, it may also say which.
             List<String> clauses = Clauses.itemized(words);
             boolean exact = !context.isQuestion(words)
+                    && (clauses.size() == 1
+                            || (meant.size() == 1 && meant.get(0).signUps().size() == 1))
                     && context.release().notices().isListed("cannot-come", clauses.get(clauses.size() - 1));
             if (meant.size() > 1) {
                 return (exact
@@ -110,8 +114,12 @@ class AbsenceCommands implements ChatFeature {
             }
             return Flux.fromIterable(meant)
                     .next()
-                    .flatMap(own ->
-                            exact ? cancel(own.activity().id(), words, context) : ask(ABSENT, own, words, context));
+                    .flatMap(own -> exact
+                            ? (clauses.size() > 1
+                                            ? organizers.passOn(own.activity(), words, context)
+                                            : Mono.<Void>empty())
+                                    .then(cancel(own.activity().id(), words, context))
+                            : ask(ABSENT, own, words, context));
         });
     }
 
@@ -123,7 +131,6 @@ class AbsenceCommands implements ChatFeature {
     private Mono<Notice> ask(String name, Own own, String words, MessageContext context) {
         Mono<Integer> part = own.isDuty()
                 ? nextShift(own, ChineseDates.find(words, LocalDate.now(clock)))
-                        .switchIfEmpty(nextShift(own, Optional.empty()))
                         .map(shift -> (int) shift.day().toEpochDay())
                 : Mono.just(slotIn(words, own));
         return organizers

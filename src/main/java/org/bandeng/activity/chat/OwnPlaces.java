@@ -54,15 +54,20 @@ class OwnPlaces {
         return of(resident).filter(own -> own.activity.id() == activity).next();
     }
 
-    /** Words name a place by its title, its slot, what is brought, or its day. */
+    /** Words name a place by what it is called, or by its day. */
     boolean isNamed(Own own, String words) {
-        String called = own.activity.title() + "\n" + own.names(own.slots()) + "\n"
-                + own.signUps.get(0).note();
-        return SharedCharacters.sharedWords(words, called) > 0
-                || (own.isDuty() && words.matches(".*[班值].*") && !words.matches(".*[上下加]班.*"))
+        return isCalled(own, words)
                 || ChineseDates.find(words, LocalDate.now(clock))
                         .filter(day -> isOn(own, day))
                         .isPresent();
+    }
+
+    /** Returns whether the words have its title, its slot or what is brought. */
+    boolean isCalled(Own own, String words) {
+        String called = own.activity.title() + "\n" + own.names(own.slots()) + "\n"
+                + own.signUps.get(0).note();
+        return SharedCharacters.sharedWords(words, called) > 0
+                || (own.isDuty() && words.matches(".*(?:[值换替顶调的]班|轮值).*"));
     }
 
     private boolean isOn(Own own, LocalDate day) {

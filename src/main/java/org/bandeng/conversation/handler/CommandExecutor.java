@@ -70,7 +70,12 @@ public class CommandExecutor {
                 open == null ? given.before() : given.before().about(open.ticket(), clock.instant());
         // A confirmation that can no longer be answered does not count against a new one.
         boolean waits = given.isInDialog() || plan.situation().confirmation().isPresent();
-        MessageContext context = given.with(before.withConfirmation(null).withAsked(waits ? before.asked() : List.of()))
+        // An assignee often sends a photo of the work before they answer.
+        Confirmation kept = plan.situation()
+                .confirmation(Confirmation.Kind.WORK)
+                .filter(any -> plan.text().isEmpty())
+                .orElse(null);
+        MessageContext context = given.with(before.withConfirmation(kept).withAsked(waits ? before.asked() : List.of()))
                 .withUnderstood(new MessageContext.Understood(plan.text(), plan.notes(), plan.answers()));
         EmergencyReplies cards = new EmergencyReplies(plan.situation(), plan.text(), context);
         SubjectReplies subjects = new SubjectReplies(plan, before.subject(), clock.instant());

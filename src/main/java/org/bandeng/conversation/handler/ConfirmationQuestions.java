@@ -21,12 +21,14 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.interpreter.reading.ExactConfirmation;
+import org.bandeng.interpreter.reading.JobNames;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -81,9 +83,18 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                 .filter(job -> works
                         && asked.tickets().equals(List.of(job.number()))
                         && job.status() == KnownTicket.Status.DISPATCHED)
+                .filter(job -> isSurely(job, asked, situation, context))
                 .concatMap(job ->
                         actions.execute(new DialogAction.Work(JobSteps.ACCEPT, job.number(), "", "", 0, ""), context))
                 .then();
+    }
+
+    private static boolean isSurely(KnownTicket job, Confirmation asked, Situation situation, MessageContext context) {
+        Message words = context.read(asked.words(), "");
+        return situation.jobs().size() == 1
+                || new JobNames(situation, words)
+                        .in(words.text(), situation.jobs())
+                        .equals(List.of(job));
     }
 
     /** Returns the words that came instead of an answer; empty if they only agree or choose a ticket, or a command has taken them. */
@@ -206,7 +217,7 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                 .toList();
         List<String> lines = jobs.stream()
                 .map(job -> texts.render(
-                        "work-job",
+                        "job-line",
                         Map.of(
                                 "ticket.number",
                                 job.number(),
@@ -220,7 +231,7 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
         String job = jobs.size() == 1 ? lines.get(0) : "编号 " + asked.tickets().get(0);
         return texts.part(
                 ReplyPart.Kind.QUESTION,
-                jobs.size() <= 1 ? "work-ask" : all ? "work-confirm-all" : "work-confirm-which",
+                jobs.size() <= 1 ? "work-ask" : all ? "job-confirm-all" : "job-confirm-which",
                 Map.of(
                         "title",
                         job,
@@ -233,7 +244,7 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                         "name",
                         texts.render("work-action-" + step, Map.of()),
                         "note",
-                        asked.told().isEmpty() ? "" : texts.render("work-confirm-told", Map.of("text", asked.told()))));
+                        asked.told().isEmpty() ? "" : texts.render("job-confirm-told", Map.of("text", asked.told()))));
     }
 
     private static String numbered(List<String> lines) {

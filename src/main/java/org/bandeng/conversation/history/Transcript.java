@@ -224,7 +224,7 @@ public class Transcript {
     /**
      * Returns whether the next text can answer a confirmation. After a message from staff or a notification, 是 may answer that
      * one, even if it was written earlier and held. Only a yes to danger still counts then, because a false alarm does less harm.
-     * Held announcements do not end the question about moving away: 我搬走了 itself releases them, often after a long silence.
+     * Held announcements do not end the question about moving away: 我搬走了 itself releases them, often after a long silence. Nor do pushes and photos end a question about a job, because assignees get and send many.
      */
     public Mono<Boolean> isAnswerable(ResidentId resident, Confirmation asked) {
         return sql.queryFirst(
@@ -233,6 +233,8 @@ public class Transcript {
                         select q.created_at > $3 and ($4 or not exists (
                             select 1 from message m left join delivery d on d.message_id = m.id
                             where m.resident_id = $1 and m.direction = 'out' and m.reply_to is distinct from $2
+                          and not ($6 and (m.author = 'system' and m.question is null and m.notice not like '%appointment-proposed'
+                                           or exists (select from message p where p.id = m.reply_to and p.kind = 'image')))
                                 and (m.id > $2 or not ($5 and m.author = 'system' and m.question is null and m.ticket_id is null)
                                     and (d.status = 'sending' or d.sent_at >= q.created_at))))
                         from message q where q.id = $2""",
@@ -240,7 +242,8 @@ public class Transcript {
                 asked.messageId(),
                 clock.instant().minus(asked.life()),
                 asked.kind() == Confirmation.Kind.DANGER,
-                asked.kind() == Confirmation.Kind.MOVE_AWAY);
+                asked.kind() == Confirmation.Kind.MOVE_AWAY,
+                asked.kind() == Confirmation.Kind.WORK);
     }
 
     /** Returns the first texts that a resident has sent since a time, in the chat or on a page. */

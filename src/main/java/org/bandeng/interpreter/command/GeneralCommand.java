@@ -185,7 +185,10 @@ public sealed interface GeneralCommand extends Command {
         /** The command for words that may name the sender's place in an activity or on a duty list. It declines if they do not. */
         public static final String OWN_PLACE = "activity-named";
 
-        /** Likewise for a job that the sender has taken as a volunteer. */
+        /** Its comment if the day alone names nothing, because a ticket may be meant. */
+        public static final String BY_NAME = "by-name";
+
+        /** The command for words that may name a job that the sender has taken as a volunteer. */
         public static final String OWN_TASK = "volunteer-named";
 
         /** Gives words to the message that asked a question. The ending is {@link #QUESTION} or {@link #NOTE}. */

@@ -36,6 +36,15 @@ public final class JobSteps {
 
     private JobSteps() {}
 
+    public static boolean isForAll(String step) {
+        return step.endsWith(ALL);
+    }
+
+    /** Returns the notice that the resident reads if none of the sender's own words can be shown. */
+    public static String standardWords(String step) {
+        return "job-told-" + step;
+    }
+
     /** Returns the step that each of the jobs takes. */
     public static String single(String step) {
         return step.replace(ALL, "");

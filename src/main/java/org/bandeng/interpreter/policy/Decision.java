@@ -90,7 +90,7 @@ public sealed interface Decision {
     /** Returns whether all that it does or asks is about the sender's jobs. */
     default boolean isAboutJob() {
         return (asks(Confirmation.Kind.WORK) || has(GeneralCommand.Work.class))
-                && all(GeneralCommand.Work.class::isInstance);
+                && all(command -> command.is(GeneralCommand.Work.class, GeneralCommand.PassOn.class));
     }
 
     default boolean asks(Confirmation.Kind... kinds) {

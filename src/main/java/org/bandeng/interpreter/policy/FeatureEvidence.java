@@ -5,6 +5,7 @@ import org.bandeng.dialog.Input;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.JobWords;
 import org.bandeng.interpreter.clause.NewMatter;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -34,7 +35,7 @@ record FeatureEvidence(Turn turn, Clause said, Subject.OfFeature subject) {
         }
         // After the question about a visit, 回老家了 tells of the person and not of the steward's own leave.
         if (command instanceof GeneralCommand.Feature feature && feature.name().equals("away")) {
-            return subject.question().category().equals("visit") && !said.contains("我") && !said.contains("假");
+            return subject.question().category().equals("visit") && !JobWords.mayBeOwnLeave(said);
         }
         if (command instanceof FollowUpCommand about) {
             return fitsAnySubject(about)

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Assent;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.JobWords;
 import org.bandeng.interpreter.command.Command;
@@ -48,7 +48,7 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
                 && !work.ticket().isEmpty()) {
             return Decision.of(new GeneralCommand.Work(JobSteps.LIST, work.ticket(), "", true));
         }
-        if (step.endsWith(JobSteps.ALL)) {
+        if (JobSteps.isForAll(step)) {
             return forAll(JobSteps.single(step));
         }
         if (GOING.contains(step) && probability(GOING::contains) >= Thresholds.TO_ACT) {
@@ -96,6 +96,12 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
     }
 
     private Decision take(String step) {
+        if (situation.jobs().stream()
+                        .allMatch(job -> job.isApartFrom(said.read(work.words()).place()))
+                && names().in(work.words(), situation.jobs()).isEmpty()) {
+            // The words are about another building, so the list shows which jobs there are.
+            return Decision.of(new GeneralCommand.Work(JobSteps.LIST, "", "", true));
+        }
         List<KnownTicket> jobs = meant(job -> step.equals(JobSteps.ACCEPT) ? isOffered(job) : job.isOpen());
         if (jobs.isEmpty()) {
             return noted();
@@ -112,7 +118,8 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
         if (jobs.isEmpty() || probability(each -> JobSteps.single(each).equals(step)) < Thresholds.TO_ACT) {
             return noted();
         }
-        return step.equals(JobSteps.ACCEPT)
+        // A job may also be named as the exception: 除了电梯那个，别的我都接了.
+        return step.equals(JobSteps.ACCEPT) && named.isEmpty()
                 ? new Decision.Execute(jobs.stream().map(job -> on(job, step)).toList())
                 : ask(jobs.size() > 1 ? work.action() : step, jobs);
     }
@@ -123,7 +130,7 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
                 .filter(job -> job.isFinished()
                         && job.number().equals(work.ticket())
                         && job.isInTalk()
-                        && YesNo.of(said.text()) == YesNo.OTHER)
+                        && !new Assent(said).isBareAnswer())
                 .findFirst();
     }
 
@@ -155,7 +162,7 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
                         work.words(),
                         0,
                         step,
-                        standard ? situation.texts().render("work-told-" + single, Map.of()) : own));
+                        standard ? situation.texts().render(JobSteps.standardWords(single), Map.of()) : own));
     }
 
     /** The fallback. Words that surely tell of work on an offered job also accept it. */
@@ -170,7 +177,13 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
                         >= (work.action().equals(JobSteps.CARD) && said.isQuestion()
                                 ? Thresholds.MAYBE_REPORT
                                 : Thresholds.TO_ACT);
-        Decision note = Decision.of(on(job, sure ? work.action() : JobSteps.TELL_RESIDENT));
+        Decision note = Decision.of(on(
+                job,
+                sure
+                        ? work.action()
+                        : JobSteps.isNote(work.action()) && !work.action().equals(JobSteps.TELL_RESIDENT)
+                                ? JobSteps.ASIDE
+                                : JobSteps.TELL_RESIDENT));
         return jobs.size() == 1
                         && isOffered(job)
                         && probability(step -> GOING.contains(step) || JobSteps.isWork(step)) >= Thresholds.TO_ACT

@@ -1,15 +1,18 @@
 package org.bandeng.interpreter.policy;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Assent;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.JobWords;
@@ -30,6 +33,8 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
     /** 下水那个 and 好的知道了 say nothing else. */
     private static final int FEW_LETTERS = 8;
 
+    private static final int BARE_NAME = 5;
+
     Turn apply() {
         if (!situation.sender().staff() || decision.has(EmergencyCommand.class)) {
             return turn;
@@ -40,7 +45,8 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
             return turn.withDecision(
                     answer.or(this::acknowledged).or(this::doubtfulResult).orElse(decision));
         }
-        Turn next = turn.withDecision(toResident().or(this::acknowledged).orElseGet(this::steps));
+        Turn next =
+                turn.withDecision(withReader(toResident().or(this::acknowledged).orElseGet(this::steps)));
         // The office's knowledge answers a colleague too, unless they ask about the job.
         return (decision.has(GeneralCommand.Ask.class) || said.isQuestion())
                         && !next.decision().equals(decision)
@@ -48,6 +54,18 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                         && turn.readings().probabilityOf(Verb.WORK) < Thresholds.TO_ACT
                 ? next.attempting(List.of(Decision.of(new GeneralCommand.AnswerIfKnown(said.text()))))
                 : next;
+    }
+
+    /** Nobody is told of an internal note, so staff get the words that may be a cry for help which no model has recognized. */
+    private Decision withReader(Decision decided) {
+        boolean onlyNoted = decided.has(GeneralCommand.Work.class)
+                && decided.all(
+                        command -> command instanceof GeneralCommand.Work work && JobSteps.isNote(work.action()));
+        return onlyNoted
+                        && turn.message().mayTellOfHarm()
+                        && turn.readings().probabilityOf(Verb.WORK) < Thresholds.IN_STORY
+                ? decided.withLast(GeneralCommand.PassOn.BESIDE_NOTE)
+                : decided;
     }
 
     /** Reads 是的，修好了 as a yes, and 灯那个 as the choice of a job. */
@@ -64,23 +82,34 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                 && onlyChooses(step)) {
             KnownTicket job = named.get(0);
             return Optional.of(
-                    asked.tickets().contains(job.number())
-                                    && !decision.has(GeneralCommand.Deny.class)
-                                    && said.length() <= FEW_LETTERS
-                                    && !said.has(Cue.NOT_YET)
+                    asked.tickets().contains(job.number()) && !JobSteps.isForAll(asked.detail()) && isBareName()
                             ? confirmed(asked.withTickets(List.of(job.number())))
                             : guess(step, job, asked.words()).ask(step, named));
         }
-        return Optional.of(asked)
-                .filter(any -> asked.tickets().size() == 1
+        Confirmation whole = said.length() > FEW_LETTERS
+                ? asked.withWords(said.read(asked.words()).and(said).text())
+                : asked;
+        return Optional.of(whole)
+                .filter(any -> (asked.tickets().size() == 1 || JobSteps.isForAll(asked.detail()))
                         && !decision.has(GeneralCommand.Deny.class)
                         && repeatsYes(step, asked))
                 .map(this::confirmed);
     }
 
+    /** 除了301 and 301明天去 name a job too, so anything but its name is asked about again. */
+    private boolean isBareName() {
+        return said.length() <= BARE_NAME
+                && !said.isQuestion()
+                && !said.has(Cue.NOT_YET)
+                && isLikely(JobSteps.CARD)
+                && !decision.has(GeneralCommand.Deny.class, FollowUpCommand.Schedule.class);
+    }
+
     private boolean onlyChooses(String step) {
         return turn.isExact()
-                || (said.length() <= FEW_LETTERS ? !isLikely("note") : isLikely(JobSteps.UNDO))
+                || !said.isQuestion()
+                        && !decision.has(FollowUpCommand.Schedule.class)
+                        && (said.length() <= FEW_LETTERS ? !isLikely("note") : isLikely(JobSteps.UNDO))
                         && decision.each(GeneralCommand.Work.class)
                                 .map(GeneralCommand.Work::action)
                                 .noneMatch(other ->
@@ -88,11 +117,25 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
     }
 
     private boolean repeatsYes(String step, Confirmation asked) {
-        return (said.text().equals(asked.words()) || YesNo.inOwnWords(said.text()) == YesNo.YES)
-                && !said.isQuestion()
-                && situation.jobs().stream()
-                        .filter(job -> asked.tickets().contains(job.number()))
-                        .anyMatch(job -> new JobWords(said, job).probability(step::equals) >= Thresholds.SURE);
+        if (step.equals(JobSteps.RESOLVE) && said.isListed("job-done")) {
+            return true;
+        }
+        List<JobWords> words = situation.jobs().stream()
+                .filter(job -> asked.tickets().contains(job.number()))
+                .map(job -> new JobWords(said, job))
+                .toList();
+        boolean same = words.stream().anyMatch(each -> each.probability(step::equals) >= Thresholds.SURE);
+        boolean other = words.stream()
+                        .anyMatch(each -> each.probability(kind ->
+                                        !kind.equals(step) && (JobSteps.isPublic(kind) || JobSteps.passesOn(kind)))
+                                >= Thresholds.TO_ACT)
+                || names().in(said.text(), situation.jobs()).stream()
+                        .anyMatch(job -> !asked.tickets().contains(job.number()));
+        // A second result may be only the next piece of the message, sent before the question was read.
+        return (same && (said.text().equals(asked.words()) || (JobSteps.passesOn(step) && said.length() <= BARE_NAME)))
+                || (new Assent(said).agrees()
+                        && !other
+                        && (same || (said.parts().size() > 1 && said.length() <= FEW_LETTERS)));
     }
 
     private Decision confirmed(Confirmation asked) {
@@ -141,19 +184,18 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                                                         JobSteps.ACCEPT, JobSteps.ACCEPT + JobSteps.ALL, "thanks")
                                                 .contains(label.kind()))
                                         >= Thresholds.SURE);
-        if (!nods || turn.subjects().job().isEmpty() || decision.has(FollowUpCommand.Schedule.class)) {
+        if (!nods
+                || (said.has(Cue.THANKS) && !said.isYes())
+                || turn.subjects().job().isEmpty()
+                || decision.has(FollowUpCommand.Schedule.class)) {
             return Optional.empty();
         }
         List<KnownTicket> fresh = situation.jobs().stream()
                 .filter(job -> job.lastWord() == KnownTicket.LastWord.OURS)
                 .toList();
-        // After a look at the card, thanks may be only for that.
+
         List<Command> offers = (fresh.isEmpty()
-                        ? turn
-                                .subjects()
-                                .job()
-                                .filter(job -> job.lastWord() == KnownTicket.LastWord.THEIRS && !said.has(Cue.THANKS))
-                                .stream()
+                        ? turn.subjects().job().filter(job -> job.lastWord() == KnownTicket.LastWord.THEIRS).stream()
                         : fresh.stream())
                 .filter(JobGuess::isOffered)
                 .<Command>map(job -> new GeneralCommand.Work(JobSteps.ACCEPT, job.number(), "", true))
@@ -175,7 +217,15 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                 .toList();
         List<Command> commands = parts.stream()
                 .flatMap(part -> part.commands().stream())
-                .distinct()
+                .collect(Collectors.toMap(
+                        command -> command instanceof GeneralCommand.Work work
+                                ? List.of(work.action(), work.ticket())
+                                : command,
+                        Function.identity(),
+                        (first, same) -> first,
+                        LinkedHashMap::new))
+                .values()
+                .stream()
                 .toList();
         return questions.isEmpty() ? decision.withCommands(joined(commands)) : together(questions, commands);
     }
@@ -241,7 +291,7 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                                 words,
                                 0,
                                 JobSteps.RESOLVE + JobSteps.ALL,
-                                situation.texts().render("work-told-resolve", Map.of()))
+                                situation.texts().render(JobSteps.standardWords(JobSteps.RESOLVE), Map.of()))
                         : first.withWords(words));
     }
 
@@ -264,7 +314,7 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
         }
         // Colleagues answer each other in the conversation, so a question opens no enquiry.
         return decision.only() instanceof GeneralCommand.Ask && free && (turn.subject() == null || job.isPresent())
-                ? Decision.of(new GeneralCommand.PassOn("work-passed-to-office"))
+                ? Decision.of(new GeneralCommand.PassOn("job-passed-to-office"))
                 : decision;
     }
 

@@ -4,22 +4,28 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
+import org.bandeng.interpreter.clause.JobWords;
 import org.bandeng.interpreter.clause.QuestionReader;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Verb;
+import org.bandeng.notification.ChatQuestion;
 
 /**
  * A place in an activity or on a duty list, and a volunteer's job, stay a subject until they are over, for messages that name them.
  * Only their features know what they are called, so the words are offered to those before the usual decision.
  */
 record OwnPartRule(Turn turn, Situation situation, Clause said, Decision decision) {
+
+    private static final double MAYBE_ACTIVITY = 0.1;
 
     List<Decision> attempts() {
         if (!turn.first()
@@ -29,21 +35,41 @@ record OwnPartRule(Turn turn, Situation situation, Clause said, Decision decisio
                 || !(decision instanceof Decision.Execute)
                 || decision.has(
                         EmergencyCommand.class, GeneralCommand.AnswerFeature.class, GeneralCommand.RequestPerson.class)
-                || said.announcesMatter()
                 || !turn.message().alarm().isEmpty()) {
             return List.of();
         }
-        boolean volunteers =
-                situation.featureQuestions().anyMatch(asked -> asked.question().isAboutVolunteersTask());
+
+        Stream<Decision> task = situation
+                .featureQuestions()
+                .map(OpenQuestion.OfFeature::question)
+                .filter(asked -> asked.isAboutVolunteersTask() && fitsTask(asked))
+                .limit(1)
+                .map(any -> offered(GeneralCommand.Feature.OWN_TASK, ""));
+        String evidence =
+                hasNoOtherSubject() && decision.named().findAny().isEmpty() ? "" : GeneralCommand.Feature.BY_NAME;
         return Stream.concat(
-                        Stream.of(GeneralCommand.Feature.OWN_TASK)
-                                .filter(any -> volunteers
-                                        && !said.hasAddress()
-                                        && decision.named().noneMatch(this::isNamed)),
-                        Stream.of(GeneralCommand.Feature.OWN_PLACE)
-                                .filter(any -> hasNoOtherSubject() && decision.all(this::fitsPlace)))
-                .map(this::offered)
+                        task,
+                        Stream.of(offered(GeneralCommand.Feature.OWN_PLACE, evidence))
+                                .filter(any -> fitsPlace()))
                 .toList();
+    }
+
+    /** 是保险丝烧了 reads as a report from a resident, so the words are read as an assignee's. A volunteer's own report stays one. */
+    private boolean fitsTask(ChatQuestion task) {
+        return !said.hasAddress()
+                && decision.named().noneMatch(this::isNamed)
+                && (!turn.startsReport()
+                        || (!said.has(Cue.MY_HOME)
+                                && new JobWords(said, task.category(), "", "").probability(any -> true)
+                                        >= Thresholds.TO_ACT));
+    }
+
+    /** A story's pieces are many, so beside a ticket the words must at least sound like a wish about an activity. */
+    private boolean fitsPlace() {
+        return decision.all(this::fitsPlace)
+                && (hasNoOtherSubject()
+                        || turn.readings().shareOf(label -> label.verb() == Verb.FEATURE || label.isAside())
+                                >= MAYBE_ACTIVITY);
     }
 
     private boolean hasNoOtherSubject() {
@@ -57,16 +83,16 @@ record OwnPartRule(Turn turn, Situation situation, Clause said, Decision decisio
         if (turn.startsReport(command)) {
             return !said.statesFault()
                     && said.today().isEmpty()
-                    && (turn.readings().ofReport() < Thresholds.TO_ACT || !turn.starts(command, Script::isConcrete));
+                    && !said.announcesMatter()
+                    && turn.readings().ofReport()
+                            < (turn.starts(command, Script::isConcrete) ? Thresholds.TO_ACT : Thresholds.IN_STORY);
         }
         if (FeatureEvidence.asks(command)) {
             return !QuestionReader.isKnown(said) && !QuestionReader.asksAboutOffice(said);
         }
         return command.is(GeneralCommand.Unclear.class, GeneralCommand.Complain.class)
                 || (turn.isSmallTalk(command) && !said.has(Cue.THANKS))
-                || (command instanceof FollowUpCommand.Comment comment
-                        && comment.reply().equals("detail")
-                        && !isNamed(comment.ticket()));
+                || (command instanceof FollowUpCommand.Comment comment && !isNamed(comment.ticket()));
     }
 
     private boolean isNamed(KnownTicket ticket) {
@@ -74,9 +100,9 @@ record OwnPartRule(Turn turn, Situation situation, Clause said, Decision decisio
     }
 
     /** One organizer may not look for hours, so words that may tell of harm go to all staff too. */
-    private Decision offered(String feature) {
-        Decision named =
-                Decision.of(new GeneralCommand.Feature(feature, GeneralCommand.Feature.Trigger.LEARNED, said.text()));
+    private Decision offered(String feature, String evidence) {
+        Decision named = Decision.of(new GeneralCommand.Feature(
+                feature, GeneralCommand.Feature.Trigger.LEARNED, 0, said.text(), evidence, ""));
         return turn.message().mayTellOfHarm() ? named.withLast(GeneralCommand.PassOn.BESIDE_NOTE) : named;
     }
 }

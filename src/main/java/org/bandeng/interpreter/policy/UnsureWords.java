@@ -33,8 +33,7 @@ record UnsureWords(Turn turn, Situation situation, Clause said, Decision decisio
 
     private boolean isOnlyNoted() {
         return decision instanceof Decision.Execute
-                && decision.named()
-                        .noneMatch(ticket -> ticket.isAssigned() || ticket.lastWord() == KnownTicket.LastWord.ASSIGNEES)
+                && decision.named().noneMatch(KnownTicket::isAssigned)
                 && decision.all(command -> command.is(
                         FollowUpCommand.Comment.class,
                         DialogCommand.AddDetail.class,
@@ -42,12 +41,15 @@ record UnsureWords(Turn turn, Situation situation, Clause said, Decision decisio
     }
 
     private boolean mayBeCommand() {
-        return turn.readings().best().stream()
-                .flatMap(best -> best.labels().stream())
-                // Before anybody could act, a doubtful urging is the plea that closes a story.
-                .filter(label -> label.verb() != Verb.URGE
-                        || turn.as(StoryRule::new).ticket().isEmpty())
-                .anyMatch(label -> label.isAside() || label.kind().equals("chat") || !TELLING.contains(label.verb()));
+        // An assignee who waits for the words reads them.
+        return decision.named().noneMatch(ticket -> ticket.lastWord() == KnownTicket.LastWord.ASSIGNEES)
+                && turn.readings().best().stream()
+                        .flatMap(best -> best.labels().stream())
+                        // Before anybody could act, a doubtful urging is the plea that closes a story.
+                        .filter(label -> label.verb() != Verb.URGE
+                                || turn.as(StoryRule::new).ticket().isEmpty())
+                        .anyMatch(label ->
+                                label.isAside() || label.kind().equals("chat") || !TELLING.contains(label.verb()));
     }
 
     /** The sender hears of 另一件事 only once, so a further matter must not depend on their saying it. */

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
-import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Assent;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.JobNumber;
@@ -112,20 +112,24 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
         }
         boolean answers = decision instanceof Decision.Execute
                 && !decision.commands().isEmpty()
-                && decision.all(command -> command.is(
-                                GeneralCommand.Ask.class,
-                                GeneralCommand.AnswerQuestions.class,
-                                GeneralCommand.Unclear.class)
-                        || (turn.isSmallTalk(command) && YesNo.of(said.text()).isAnswer())
+                && decision.all(command -> (FeatureEvidence.asks(command)
+                                && !QuestionReader.asksAboutOffice(said)
+                                && (said.parts().size() > 1 || !QuestionReader.isKnown(said)))
+                        || (command instanceof GeneralCommand.Unclear
+                                && !turn.message().mayTellOfHarm())
+                        || (turn.isSmallTalk(command) && new Assent(said).isBareAnswer())
                         || (command instanceof FollowUpCommand next
                                 && next.ticket().equals(about.ticket())
-                                && (command.isNote()
-                                        || (command instanceof FollowUpCommand.AskAbout
-                                                && !List.of("when", "registered")
-                                                        .contains(next.reply())))));
-        return answers && !decision.all(Command::isNote) && !said.announcesMatter()
+                                && onlyAnswers(next)));
+        return answers && !said.announcesMatter()
                 ? Decision.of(FollowUpCommand.Comment.plain(about.ticket(), said.words()))
                 : decision;
+    }
+
+    /** 全屋都不热 urges nobody, and 80可以 names no time. */
+    private static boolean onlyAnswers(FollowUpCommand command) {
+        return command.is(FollowUpCommand.Comment.class, FollowUpCommand.AskAbout.class, FollowUpCommand.NotFixed.class)
+                && !List.of("when", "registered", "anonymous").contains(command.reply());
     }
 
     Decision onlyAsked() {

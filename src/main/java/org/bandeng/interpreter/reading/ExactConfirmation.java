@@ -40,6 +40,9 @@ public record ExactConfirmation(Situation situation, Message message) {
     }
 
     private List<Command> read(Confirmation asked) {
+        if (asked.kind() == Confirmation.Kind.WORK && answersLaterPush()) {
+            return List.of();
+        }
         List<String> chosen = asked.tickets().size() > 1 ? chosen(asked.tickets()) : List.of();
         if (!chosen.isEmpty()) {
             return waiting(asked.withTickets(chosen));
@@ -54,6 +57,13 @@ public record ExactConfirmation(Situation situation, Message message) {
             case UNCLEAR -> List.of(again);
             case OTHER -> List.of();
         };
+    }
+
+    /** An offer or a resident's words may have come since the question, and 收到 is then meant for those. */
+    private boolean answersLaterPush() {
+        return !situation.texts().isListed("yes", message.text())
+                && YesNo.isYes(message.text())
+                && situation.jobs().stream().anyMatch(job -> job.lastWord() == KnownTicket.LastWord.OURS);
     }
 
     private static boolean asksWhich(Confirmation asked) {

@@ -34,7 +34,8 @@ public record JobNames(Situation situation, Message message) {
                 ticket -> ticket.isAssigned()
                         && numbers.stream()
                                 .anyMatch(room -> room.length() >= SHORTEST_ROOM
-                                        && ticket.place().contains(room)),
+                                        && List.of(ticket.place().split("[^0-9]+"))
+                                                .contains(room)),
                 ticket -> ticket.isAssigned() && places.stream().anyMatch(place -> ticket.isWithin(place.name())));
         List<KnownTicket> named = List.of();
         for (Predicate<KnownTicket> clue : clues) {

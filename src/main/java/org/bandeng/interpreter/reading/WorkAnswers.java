@@ -48,18 +48,29 @@ record WorkAnswers(Situation situation, Message message, OpenQuestion.OfDialog a
                 Optional.of(new JobNames(situation, message).in(message.text(), situation.jobs()))
                         .filter(named -> named.size() == 1)
                         .map(named -> answer(named.get(0).number()));
-            case "number" ->
-                Optional.of(message.text())
-                        .filter(text -> !text.matches("[0-9]+天?"))
-                        .map(text -> answer(String.valueOf(
-                                WaitingDays.in(text, message.reader().now().toLocalDate())
-                                        .orElse(WaitingDays.USUAL))));
-            default ->
-                situation.jobs().stream()
-                        .filter(job -> job.number().equals(known("ticket.number")))
-                        .findFirst()
-                        .flatMap(this::insteadOfResult);
+            case "number" -> JobSteps.HOLDS.contains(known("command")) ? job().flatMap(this::days) : Optional.empty();
+            default -> job().flatMap(this::insteadOfResult);
         };
+    }
+
+    private Optional<KnownTicket> job() {
+        return situation.jobs().stream()
+                .filter(job -> job.number().equals(known("ticket.number")))
+                .findFirst();
+    }
+
+    /** Somebody who cannot say gets the usual wait. 不用等了，修好了 puts nothing on hold. */
+    private Optional<Command> days(KnownTicket job) {
+        if (new JobWords(Clause.of(situation, message), job)
+                        .probability(Set.of(JobSteps.RESOLVE, JobSteps.UNDO, JobSteps.START)::contains)
+                >= Thresholds.LIKELY) {
+            return Optional.of(new GeneralCommand.Work(JobSteps.ASIDE, job.number(), message.text(), true));
+        }
+        return Optional.of(message.text())
+                .filter(text -> !text.matches("[0-9]+天?"))
+                .map(text -> answer(String.valueOf(
+                        WaitingDays.in(text, message.reader().now().toLocalDate())
+                                .orElse(WaitingDays.USUAL))));
     }
 
     /** 弄错了，还没修 is no result, and 得叫电梯公司 is no reason to close the job. */

@@ -26,8 +26,7 @@ final class WorkCommandReader {
     private static final Pattern LINK_CODE =
             Pattern.compile("(?:绑定|邀请码)(?:[:：\\s]*([A-Za-z2-9]{4}[-— ]?[A-Za-z2-9]{4}))?");
 
-    private static final Pattern HAND_OVER =
-            Pattern.compile("转给(?!居民|住户|业主|社区|物业|街道)(?:[老小]\\p{IsHan}|\\p{IsHan}师傅)吧?");
+    private static final Pattern HAND_OVER = Pattern.compile("转给(?:[老小]\\p{IsHan}|\\p{IsHan}师傅)吧?");
     private static final Pattern UP_OR_BACK = Pattern.compile("(?:(?<up>往?上报)|撤回|撤销(?:办结)?) ?(?<number>[0-9]{4,9})?");
 
     private static final Map<String, String> ACTIONS = actionsByWord();
@@ -111,10 +110,15 @@ final class WorkCommandReader {
         }
         boolean up = typed.group("up") != null;
         String number = typed.group("number");
+        boolean several =
+                up && situation.jobs().stream().filter(KnownTicket::isOpen).count() > 1;
+        if (number == null && (several || situation.dialogQuestion().isPresent())) {
+            return Optional.empty();
+        }
         return situation.tickets().stream()
                 .filter(ticket -> number == null || ticket.number().equals(number))
                 .limit(number == null ? 1 : 2)
-                .filter(ticket -> ticket.isAssigned() && ticket.isOpen() == up)
+                .filter(ticket -> ticket.isAssigned() && ticket.isOpen() == up && (number != null || ticket.isInTalk()))
                 .findFirst()
                 .map(job -> new GeneralCommand.Work(up ? JobSteps.ESCALATE : JobSteps.UNDO, job.number(), "", true));
     }

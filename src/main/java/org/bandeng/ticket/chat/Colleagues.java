@@ -1,17 +1,22 @@
 package org.bandeng.ticket.chat;
 
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Finds the colleague whom an assignee names as people do: 钱师傅 is also 老钱. */
 @Component
 @RequiredArgsConstructor
 class Colleagues {
+
+    private static final int LONGEST_NAME = 4;
+    private static final Pattern RECIPIENT = Pattern.compile("(?<![别不要]|[别不要][转交])[给让转找叫换](?=(\\p{IsHan}{2,3}))");
 
     private final StaffRepository staff;
 
@@ -31,9 +36,13 @@ class Colleagues {
                         .map(named -> named.get(0))));
     }
 
-    /** The words after 转派 may also be just a reason that mentions somebody. */
-    static boolean namesRecipient(String words) {
-        return words.matches("(?s).{2,4}|.*[给让转交找叫换].*");
+    /** Finds whom the words give a job to. Those after 转派 may also be a reason that only mentions somebody. */
+    Mono<StaffMember> recipientIn(String words) {
+        return words.length() <= LONGEST_NAME
+                ? namedIn(words)
+                : Flux.fromStream(RECIPIENT.matcher(words).results())
+                        .concatMap(found -> namedIn(found.group(1)))
+                        .next();
     }
 
     private static boolean callsBySurname(String words, String name) {

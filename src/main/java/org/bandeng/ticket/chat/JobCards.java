@@ -47,9 +47,8 @@ class JobCards {
                 .filter(contact -> !contact.phone().isEmpty())
                 .flatMap(contact -> (asked ? sendNumber(job, member, contact) : Mono.just(false))
                         .map(sent -> texts.render(
-                                sent ? "work-card-number-sent" : "work-card-number",
-                                Map.of("phone", contact.masked()))))
-                .defaultIfEmpty(texts.render("work-card-no-number", Map.of()));
+                                sent ? "job-card-number-sent" : "job-card-number", Map.of("phone", contact.masked()))))
+                .defaultIfEmpty(texts.render("job-card-no-number", Map.of()));
     }
 
     private Mono<Boolean> sendNumber(Ticket job, StaffMember member, PhoneContacts.ContactDetails contact) {
@@ -70,8 +69,8 @@ class JobCards {
                 "ticket.status",
                 job.status().isOpen()
                         ? formatter.statusWithDeadline(job, texts) + formatter.visit(job, texts)
-                        : texts.render("work-card-ended", Map.of()));
-        return ReplyPart.Kind.ADVICE.of(texts.renderFilledLines("work-card", facts));
+                        : texts.render("job-card-ended", Map.of()));
+        return ReplyPart.Kind.ADVICE.of(texts.renderFilledLines("job-card", facts));
     }
 
     private static ReplyPart steps(Ticket job, NotificationTexts texts) {

@@ -1,5 +1,6 @@
 package org.bandeng.ticket.chat;
 
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -8,6 +9,7 @@ import org.bandeng.chinese.Clauses;
 import org.bandeng.community.StaffMember;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.dialog.ReplyPart;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.ticket.Actor;
@@ -20,7 +22,6 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.notification.TicketViewers;
-import org.bandeng.ticket.staff.MentionException;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -35,6 +36,7 @@ class JobReplies {
     private final TicketFormatter formatter;
     private final ColleagueWords colleagueWords;
     private final JobCards cards;
+    private final Clock clock;
 
     /** Returns empty if the step is the script's. */
     Mono<List<ReplyPart>> take(GeneralCommand.Work work, StaffMember member, MessageContext context) {
@@ -68,33 +70,27 @@ class JobReplies {
         };
     }
 
-    /** 不用买，我带一个过去 also answers the resident, and 马上到，他家有狗 says more than the step. Repeating the start is no mistake. */
+    /** 马上到，他家有狗 says more than the step. Repeating the start is no mistake. */
     private Mono<List<ReplyPart>> setOff(GeneralCommand.Work work, Job job) {
         if (work.action().equals(JobSteps.START) && job.ticket.status() == TicketStatus.IN_PROGRESS) {
             return note(work.words(), false, job);
         }
         return Mono.just(work.words())
-                .filter(words -> !words.isEmpty())
-                .flatMap(words -> colleagueWords
-                        .forResident(words, job.ticket, job.actor, job.context)
-                        .flatMap(answer -> colleagueWords.send(answer, job.ticket, job.actor))
-                        .switchIfEmpty(Mono.defer(() -> Clauses.of(words).size() > 1
-                                ? colleagueWords.note(words, job.ticket, job.actor)
-                                : Mono.empty())))
-                .onErrorComplete(MentionException.class)
+                .filter(words -> !words.isEmpty() && Clauses.of(words).size() > 1)
+                .flatMap(words -> colleagueWords.note(words, job.ticket, job.actor))
                 .then(Mono.empty());
     }
 
     private Mono<List<ReplyPart>> note(String words, boolean asks, Job job) {
         if (words.isBlank()) {
-            return withCard(receipt("work-card-title", job.ticket, job), job.ticket, asks, job);
+            return withCard(receipt("job-card-title", job.ticket, job), job.ticket, asks, job);
         }
         return colleagueWords
                 .note(words, job.ticket, job.actor)
                 .flatMap(noted -> withCard(
                         job.context.part(
                                 ReplyPart.Kind.RECEIPT,
-                                asks ? "work-card-asked" : ColleagueWords.NOTED,
+                                asks ? "job-card-asked" : ColleagueWords.NOTED,
                                 ColleagueWords.receipt(noted).facts()),
                         noted,
                         asks,
@@ -102,23 +98,33 @@ class JobReplies {
     }
 
     private Mono<List<ReplyPart>> undo(String words, Job job) {
-        if (job.ticket.status() != TicketStatus.RESOLVED) {
-            return withCard(receipt("work-not-undone", job.ticket, job), job.ticket, false, job);
-        }
-        return ticketService
-                .undoResolution(job.ticket.number(), job.ticket.version(), job.member.id())
+        return isOwnResolution(job)
+                .filter(own -> own)
+                .flatMap(
+                        own -> ticketService.undoResolution(job.ticket.number(), job.ticket.version(), job.member.id()))
                 .flatMap(open -> words.isEmpty() ? Mono.just(open) : colleagueWords.note(words, open, job.actor))
-                .flatMap(open -> withCard(receipt("work-undone", open, job), open, false, job));
+                .flatMap(open -> withCard(receipt("job-undone", open, job), open, false, job))
+                .switchIfEmpty(Mono.fromSupplier(() -> List.of(receipt("job-not-undone", job.ticket, job))));
+    }
+
+    /** As in the inbox, people take back only their own step. A repairer may notice the mistake only at the next door, so there is more time. */
+    private Mono<Boolean> isOwnResolution(Job job) {
+        return tickets.history(job.ticket)
+                .filter(event -> event.action().hasTargetStatus() || event.action() == TicketAction.RATE)
+                .takeLast(1)
+                .any(last -> last.action() == TicketAction.RESOLVE
+                        && job.member.id().equals(last.actor().staff())
+                        && last.at().plus(KnownTicket.ONE_CONVERSATION).isAfter(clock.instant()));
     }
 
     private Mono<List<ReplyPart>> escalate(String words, Job job) {
-        String reason = words.isEmpty() ? job.context.render("work-escalate-reason", Map.of()) : words;
+        String reason = words.isEmpty() ? job.context.render("job-escalate-reason", Map.of()) : words;
         return ticketService
                 .change(job.ticket.number(), TicketCommand.of(TicketAction.ESCALATE, job.actor, reason))
-                .map(up -> List.of(receipt("work-escalated", up, job)))
+                .map(up -> List.of(receipt("job-escalated", up, job)))
                 .onErrorResume(
                         IllegalTicketActionException.class,
-                        top -> withCard(receipt("work-not-escalated", job.ticket, job), job.ticket, false, job));
+                        top -> withCard(receipt("job-not-escalated", job.ticket, job), job.ticket, false, job));
     }
 
     private Mono<List<ReplyPart>> withCard(ReplyPart receipt, Ticket now, boolean asked, Job job) {

@@ -95,8 +95,8 @@ class WorkHandlers implements CommandHandlers {
                     .ifPresent(days -> known.put("days", String.valueOf(days)));
         }
         return Mono.just(work)
-                .filter(any -> work.action().equals(JobSteps.HAND_OVER) && Colleagues.namesRecipient(work.words()))
-                .flatMap(any -> colleagues.namedIn(work.words()))
+                .filter(any -> work.action().equals(JobSteps.HAND_OVER))
+                .flatMap(any -> colleagues.recipientIn(work.words()))
                 .doOnNext(colleague -> known.put("who", colleague.name()))
                 .then(Mono.fromSupplier(() -> event(known, event.offered())));
     }

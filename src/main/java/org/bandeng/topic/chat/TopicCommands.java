@@ -19,6 +19,7 @@ import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.topic.MeetingLines;
+import org.bandeng.topic.Participant;
 import org.bandeng.topic.ParticipantRepository;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicEntry;
@@ -255,7 +256,21 @@ class TopicCommands implements ChatFeature {
                 .filter(entry -> !arguments.words().equals("0")
                         && context.sender().equals(entry.residentId())
                         && entry.kind() != TopicEntry.Kind.OFFER)
-                .flatMap(entry -> topics.deleteEntry(entry.topicId(), entry.id())
-                        .thenReturn(Notice.of("answer-not-meant").with(ChatCommand.FORWARD, entry.content())));
+                .flatMap(entry -> keepsAnonymous(entry, context)
+                        .flatMap(kept -> kept
+                                ? Mono.just(
+                                        Notice.of("negotiation-member-report").asConfidential())
+                                : topics.deleteEntry(entry.topicId(), entry.id())
+                                        .thenReturn(Notice.of("answer-not-meant")
+                                                .with(ChatCommand.FORWARD, entry.content()))));
+    }
+
+    /** A member's 我要报修 begins a new report, and must not put their last demand under their name. */
+    private Mono<Boolean> keepsAnonymous(TopicEntry entry, MessageContext context) {
+        return participants
+                .find(entry.topicId(), context.sender())
+                .map(author -> author.role() == Participant.Role.MEMBER
+                        && context.understood().text().contains("报修"))
+                .defaultIfEmpty(false);
     }
 }

@@ -66,7 +66,7 @@ class JobTalkIT extends TownStories {
 
         assertThat(fitterZhao.says("修好了")).contains("5号楼1单元301", "要办结吗");
         assertThat(fitterZhao.says("嗯")).contains("办结了");
-        assertThat(fitterZhao.says(regret)).contains("改回没办完");
+        assertThat(fitterZhao.says(regret)).contains("办结撤销了");
 
         assertThat(ticket(job).status()).isEqualTo(TicketStatus.ACCEPTED);
         assertThat(toResident()).contains("还没有办完").doesNotContain("弄错了");
@@ -86,7 +86,7 @@ class JobTalkIT extends TownStories {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            换了个阀芯，好了，这家人真难缠 | 难缠
+            换了个阀芯，这家人真难缠 | 难缠
             敲门没人，这老太太老放我鸽子   | 鸽子
             """)
     void aConfirmedStepKeepsAnAsideInternal(String words, String aside) throws Exception {
@@ -149,6 +149,58 @@ class JobTalkIT extends TownStories {
         assertThat(fitterZhao.says("水龙头和暖气都弄好了")).contains("301", "202");
         fitterZhao.says("是");
         assertThat(List.of(tap, heating)).allMatch(job -> ticket(job).status() == TicketStatus.RESOLVED);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            对，就是这家      | RESOLVED
+            结了吧            | RESOLVED
+            是的，不过还在滴  | ACCEPTED
+            还没呢差个零件    | ACCEPTED
+            转吧              | ACCEPTED
+            """)
+    void onlyAYesCloses(String answer, TicketStatus status) {
+        TicketNumber job = offered(auntLi, TAP);
+        fitterZhao.says("修好了");
+
+        fitterZhao.says(answer);
+
+        assertThat(ticket(job).status()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"是, RESOLVED, DISPATCHED", "收到, ACCEPTED, ACCEPTED"})
+    void aPhotoAndAnOfferLeaveTheQuestionOpen(String answer, TicketStatus first, TicketStatus second) {
+        TicketNumber job = offered(auntLi, TAP);
+        fitterZhao.says("修好了");
+        assertThat(fitterZhao.sendsPicture("the-tap")).contains("照片记到");
+        TicketNumber next = offered(TestResident.of(program), "6号楼2单元楼道灯不亮");
+
+        fitterZhao.says(answer);
+
+        assertThat(ticket(job).status()).isEqualTo(first);
+        assertThat(ticket(next).status()).isEqualTo(second);
+    }
+
+    @Test
+    void aDisputeThatTheStewardGivesUpGoesToTheCommunity() {
+        TicketNumber job = auntLi.reports("3号楼2单元楼上半夜装修太吵了");
+        hears(stewardChen, "派给您一单");
+
+        stewardChen.says("我劝不动，得让社区出面");
+        stewardChen.says("对，报上去吧");
+
+        assertThat(ticket(job).level()).isEqualTo(Level.COMMUNITY);
+    }
+
+    @Test
+    void aResolutionOfSomebodyElseIsNotTakenBack() {
+        TicketNumber job = offered(auntLi, TAP);
+        fitterZhao.says("收到");
+        wangFang.resolves(job, "居民说好了");
+
+        assertThat(fitterZhao.taps(job.toString(), "撤销办结")).contains("不能撤销");
+        assertThat(ticket(job).status()).isEqualTo(TicketStatus.RESOLVED);
     }
 
     @Test

@@ -21,7 +21,7 @@ class StaffPushKindsTest {
         "work-appointment-reminder"
     };
 
-    /** A new kind of push needs a case in StaffPushesIT, NewsForStaffIT, BlockedCarIT, LeaveIT, WaitsIT, DangerQuestionIT or DeliveredKnowledgeIT. */
+    /** A new kind of push needs a case in StaffPushesIT, JobTalkIT, NewsForStaffIT, BlockedCarIT, LeaveIT, WaitsIT, DangerQuestionIT or DeliveredKnowledgeIT. */
     @Test
     void noKindOfPushIsLeftOut() {
         assertThat(NotificationFiles.names())
@@ -50,6 +50,8 @@ class StaffPushKindsTest {
                         "work-postponed",
                         "work-resolved",
                         "work-details",
+                        "work-number",
+                        "work-returned",
                         "work-merged-in",
                         "work-unmerged",
                         "work-unfollowed",

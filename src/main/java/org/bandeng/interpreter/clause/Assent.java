@@ -1,0 +1,21 @@
+package org.bandeng.interpreter.clause;
+
+import java.util.stream.Stream;
+import org.bandeng.dialog.YesNo;
+
+/** Reads whether words agree to what was asked. */
+public record Assent(Clause said) {
+
+    /** Returns whether the words are only a yes or a no. */
+    public boolean isBareAnswer() {
+        return YesNo.of(said.text()).isAnswer();
+    }
+
+    /** Returns whether a yes begins the words, and nothing after it takes that back: 对，就是这家, but not 是的，不过还在滴. */
+    public boolean agrees() {
+        String first = said.first().text();
+        return (YesNo.isYes(first) || (said.parts().size() == 1 && YesNo.inOwnWords(first) == YesNo.YES))
+                && !said.isQuestion()
+                && Stream.of("不", "没", "别", "但", "还", "等", "先").noneMatch(said::contains);
+    }
+}

@@ -121,6 +121,11 @@ public record MessageContext(
         return release.notices().render(notice, values);
     }
 
+    /** Returns whether a text is just one of the phrases of the notice {@code LIST-words}. */
+    public boolean isListed(String list, String text) {
+        return release.notices().isListed(list, text);
+    }
+
     /** Reads a text of this resident. */
     public Message read(String text, String tap) {
         return Message.read(reader, text, tap, release.scripts(), dialogState());

@@ -131,7 +131,8 @@ class ActivityStoriesIT extends TownStories {
         hears(auntLi, "由老周接了");
         assertThat(page(duty).text()).contains(wednesday + " 周三 老周", wednesday.plusWeeks(1) + " 周三 李阿姨");
 
-        assertThat(zhou.says("周五的取消报名")).contains("问问别的邻居");
+        assertThat(zhou.says("周五的取消报名")).contains("是去不了了吗");
+        assertThat(zhou.says("是")).contains("问问别的邻居");
         clock.becomes(wednesday.plusDays(2) + "T08:01");
         hears(convenor, "请您安排人去一楼开门");
         sends(duty, "/shifts", "name=门卫老孙");

@@ -128,8 +128,9 @@ class OwnPlacesIT extends TownStories {
         hears(auntLi, "停车位");
         TicketNumber ticket = auntLi.reports("8号楼2单元门口有车堵着，停车位太乱了");
 
+        aMomentPasses();
         assertThat(auntLi.says("我不是要投诉")).contains("撤回");
-        auntLi.says("是");
+        assertThat(auntLi.says("是")).contains("撤回了");
 
         assertThat(ticket(ticket).status()).isEqualTo(TicketStatus.WITHDRAWN);
         assertThat(page(topic).text()).contains("停车位太乱了");

@@ -102,7 +102,7 @@ class AbsenceCommands implements ChatFeature {
             boolean exact = !context.isQuestion(words)
                     && (clauses.size() == 1
                             || (meant.size() == 1 && meant.get(0).signUps().size() == 1))
-                    && context.release().notices().isListed("cannot-come", clauses.get(clauses.size() - 1));
+                    && context.isListed("cannot-come", clauses.get(clauses.size() - 1));
             if (meant.size() > 1) {
                 return (exact
                                 ? Mono.<Void>empty()
@@ -199,7 +199,7 @@ class AbsenceCommands implements ChatFeature {
 
     private Mono<Notice> leave(String words, MessageContext context) {
         Flux<Own> lists = places.of(context.sender()).filter(Own::isDuty);
-        if (context.release().notices().isListed("duty-leave", words)) {
+        if (context.isListed("duty-leave", words)) {
             return lists.concatMap(own -> leave(own, own.slots())).takeLast(1).next();
         }
         return lists.sort(Comparator.comparing(own -> weekdaysIn(words, own) == 0))

@@ -85,7 +85,7 @@ class ActivityCommands implements ChatFeature {
                 ChatCommand.learned("sign-in", (arguments, context) -> own(context)
                         .filter(this::isNow)
                         .next()
-                        .flatMap(activity -> context.release().notices().isListed("sign-in", arguments.words())
+                        .flatMap(activity -> context.isListed("sign-in", arguments.words())
                                 ? signIn(activity, context)
                                 : Mono.just(notices.notice(ARRIVED, activity)
                                         .asking(ChatQuestion.choice(ARRIVED, activity.id())

@@ -11,6 +11,11 @@ public record Assent(Clause said) {
         return YesNo.of(said.text()).isAnswer();
     }
 
+    /** Returns whether the words call something off: 棉衣我不捐了. */
+    public boolean backsOut() {
+        return said.text().matches("(?s).*不[^，,。]{1,3}了.*");
+    }
+
     /** Returns whether a yes begins the words, and nothing after it takes that back: 对，就是这家, but not 是的，不过还在滴. */
     public boolean agrees() {
         String first = said.first().text();

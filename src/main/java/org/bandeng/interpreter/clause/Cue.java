@@ -29,6 +29,7 @@ public enum Cue implements Coded {
     SERVICE,
     CONNECTIVE(Clauses.CONNECTIVES.words().toArray(String[]::new)),
     NEITHER("都不"),
+    EACH("都"),
     TOO("也"),
     MY_HOME("我家"),
     PERSISTS("还是", "还不", "还没", "还在", "仍然", "依然"),

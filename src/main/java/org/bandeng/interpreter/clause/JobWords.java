@@ -3,7 +3,6 @@ package org.bandeng.interpreter.clause;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.command.JobSteps;
@@ -11,7 +10,6 @@ import org.bandeng.interpreter.command.ToResident;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.Labeller;
 import org.bandeng.interpreter.learned.TurnSituation;
-import org.bandeng.nlu.privacy.IdentifyingText;
 
 /** Reads a colleague's words as if they had only this job, and nothing had been asked. */
 public record JobWords(Clause said, String script, String report, String place) {
@@ -47,8 +45,9 @@ public record JobWords(Clause said, String script, String report, String place) 
         return ToResident.asksForSecrecy(said.text()) || step.equals("wait-resident")
                 ? ""
                 : said.parts().stream()
-                        .filter(part ->
-                                part.length() <= LONGEST_PUBLIC && isImpersonal(part.text()) && !part.contains("@"))
+                        .filter(part -> part.length() <= LONGEST_PUBLIC
+                                && ToResident.isImpersonal(part.text())
+                                && !part.contains("@"))
                         .filter(part -> of(part).probability(step::equals) >= Thresholds.TO_ACT)
                         .filter(part ->
                                 part.length() >= SHORTEST_PUBLIC || said.parts().size() <= 2)
@@ -65,12 +64,5 @@ public record JobWords(Clause said, String script, String report, String place) 
     /** Returns whether words about an absence name the sender or a leave. Otherwise they may tell of somebody else. */
     public static boolean mayBeOwnLeave(Clause said) {
         return said.contains("我") || said.contains("假");
-    }
-
-    /** Returns whether the words tell of neither the resident nor a neighbour. */
-    public static boolean isImpersonal(String words) {
-        return !ToResident.speaksOfThem(words)
-                && IdentifyingText.find(words).isEmpty()
-                && !NeighbourComplaint.pointsAtNeighbour(words);
     }
 }

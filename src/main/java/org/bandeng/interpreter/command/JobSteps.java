@@ -36,6 +36,10 @@ public final class JobSteps {
 
     private JobSteps() {}
 
+    public static String forAll(String step) {
+        return step + ALL;
+    }
+
     public static boolean isForAll(String step) {
         return step.endsWith(ALL);
     }

@@ -13,6 +13,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Assent;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.JobWords;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -48,7 +49,7 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
                 && !work.ticket().isEmpty()) {
             return Decision.of(new GeneralCommand.Work(JobSteps.LIST, work.ticket(), "", true));
         }
-        if (JobSteps.isForAll(step)) {
+        if (JobSteps.isForAll(step) || namesSeveral(step)) {
             return forAll(JobSteps.single(step));
         }
         if (GOING.contains(step) && probability(GOING::contains) >= Thresholds.TO_ACT) {
@@ -66,6 +67,21 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
                 .findFirst()
                 .map(asked -> take(staysOpen(asked) ? JobSteps.ESCALATE : asked))
                 .orElseGet(this::noted);
+    }
+
+    /** The model prefers one job, also for 水龙头和暖气都弄好了. */
+    private boolean namesSeveral(String step) {
+        Clause words = said.read(work.words());
+        return List.of(JobSteps.ACCEPT, JobSteps.RESOLVE).contains(step)
+                && words.has(Cue.EACH)
+                && !words.has(Cue.NOT_YET)
+                && names().each(
+                                        work.words(),
+                                        situation.jobs().stream()
+                                                .filter(KnownTicket::isOpen)
+                                                .toList())
+                                .size()
+                        > 1;
     }
 
     private Decision list() {
@@ -118,10 +134,10 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
         if (jobs.isEmpty() || probability(each -> JobSteps.single(each).equals(step)) < Thresholds.TO_ACT) {
             return noted();
         }
-        // A job may also be named as the exception: 除了电梯那个，别的我都接了.
+        // A job may also be named as the exception: 除了电梯那个，别的我都接了. After 暖气还没去, a yes must not count for all.
         return step.equals(JobSteps.ACCEPT) && named.isEmpty()
                 ? new Decision.Execute(jobs.stream().map(job -> on(job, step)).toList())
-                : ask(jobs.size() > 1 ? work.action() : step, jobs);
+                : ask(jobs.size() > 1 && !said.has(Cue.NOT_YET) ? JobSteps.forAll(step) : step, jobs);
     }
 
     /** An offer may arrive between a closing and the words that take it back. A bare no needs the job itself as its subject. */

@@ -8,6 +8,7 @@ import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Assent;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.JobWords;
@@ -68,6 +69,7 @@ record OwnPartRule(Turn turn, Situation situation, Clause said, Decision decisio
     private boolean fitsPlace() {
         return decision.all(this::fitsPlace)
                 && (hasNoOtherSubject()
+                        || new Assent(said).backsOut()
                         || turn.readings().shareOf(label -> label.verb() == Verb.FEATURE || label.isAside())
                                 >= MAYBE_ACTIVITY);
     }

@@ -43,7 +43,7 @@ public enum Rule implements Coded {
     UNKNOWN_TICKET(Scope.GUESSED_MATTER, WordingRules::new, WordingRules::unknownTicket),
     SHARPENED_ENQUIRY(Scope.LEARNED, WordingRules::new, WordingRules::sharpenedEnquiry),
     SUBJECT(Scope.GUESS, turn -> turn.as(SubjectRule::new).apply()),
-    ANSWER_TO_ASSIGNEE(Scope.ALL, WordingRules::new, WordingRules::toAssignee),
+    ANSWER_TO_ASSIGNEE(Scope.ALL, AssigneesAnswer::new, AssigneesAnswer::apply),
     OPENING_WORDS(Scope.LEARNED, WordingRules::new, WordingRules::opening),
     DANGER_QUESTION(Scope.WORDS, turn -> deciding(turn, new DangerRules(turn).question())),
     REOPENING(Scope.ALL, ConfirmationRules::new, ConfirmationRules::reopening),

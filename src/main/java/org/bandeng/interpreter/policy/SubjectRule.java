@@ -14,6 +14,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.TopicAnswer;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.QuestionReader;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -49,6 +50,12 @@ record SubjectRule(Turn turn, Situation situation, Clause said, Decision decisio
         if (takesReportBack()) {
             return new Decision.Confirm(List.of(), Confirmation.of(Confirmation.Kind.ABANDON, List.of(), said.text()));
         }
+        if (meantOpinion()) {
+            return new Decision.Confirm(
+                    List.of(),
+                    Confirmation.of(
+                            Confirmation.Kind.WITHDRAW, List.of(about().ticket().number()), said.text()));
+        }
         TicketEvidence evidence = new TicketEvidence(turn, situation, said, subject);
         Decision kept = decision.flatMap(command -> kept(command, evidence));
         // One note holds the whole message, so that the ticket has it as it was written.
@@ -63,6 +70,17 @@ record SubjectRule(Turn turn, Situation situation, Clause said, Decision decisio
                 && said.onlyAdmitsMistake()
                 && situation.dialog().stack().stream()
                         .allMatch(frame -> frame.answered().isEmpty());
+    }
+
+    /** Beside a topic, 我不是要投诉 says that the report just made was an opinion. */
+    private boolean meantOpinion() {
+        return turn.subject() instanceof Subject.OfTicket about
+                && about.ticket().isOwn()
+                && about.ticket().isOpen()
+                && situation.featureQuestions().anyMatch(asked -> asked.question()
+                        .isAboutTopic())
+                && said.denied().anyMatch(denied -> denied.has(Cue.COMPLAINT))
+                && !said.statesFault();
     }
 
     private boolean asksWhatItIs() {

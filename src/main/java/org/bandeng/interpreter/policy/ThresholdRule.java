@@ -162,13 +162,7 @@ record ThresholdRule(Turn turn, Readings readings) {
                 && home.words().place().places().isEmpty()) {
             return Thresholds.SMALL_TALK;
         }
-        // Beside a topic, the report may have been an opinion: 我不是要投诉.
-        if (command instanceof FollowUpCommand.Withdraw
-                && turn.said().isShort()
-                && turn.situation().featureQuestions().anyMatch(asked -> asked.question()
-                        .isAboutTopic())) {
-            return Thresholds.LIKELY;
-        }
+
         return command.is(FollowUpCommand.Withdraw.class, FollowUpCommand.Fixed.class)
                         && turn.said().length() <= LONGEST_BARE_END
                         && turn.namesThingOf(turn.said(), ((FollowUpCommand) command).ticket())

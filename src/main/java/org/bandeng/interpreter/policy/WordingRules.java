@@ -9,7 +9,6 @@ import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
-import org.bandeng.interpreter.clause.Assent;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.JobNumber;
@@ -101,35 +100,6 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                 .findFirst()
                 .map(script -> decision.withCommands(List.of(turn.reports().start(script, all.words()))))
                 .orElse(decision);
-    }
-
-    /** An assignee who has named a price waits for the answer, also if the bot could answer a part of it: 换吧，钱怎么给. */
-    Decision toAssignee() {
-        if (!(turn.subject() instanceof Subject.OfTicket about)
-                || about.ticket().lastWord() != KnownTicket.LastWord.ASSIGNEES
-                || (turn.isExact() && !decision.all(turn::isSmallTalk))) {
-            return decision;
-        }
-        boolean answers = decision instanceof Decision.Execute
-                && !decision.commands().isEmpty()
-                && decision.all(command -> (FeatureEvidence.asks(command)
-                                && !QuestionReader.asksAboutOffice(said)
-                                && (said.parts().size() > 1 || !QuestionReader.isKnown(said)))
-                        || (command instanceof GeneralCommand.Unclear
-                                && !turn.message().mayTellOfHarm())
-                        || (turn.isSmallTalk(command) && new Assent(said).isBareAnswer())
-                        || (command instanceof FollowUpCommand next
-                                && next.ticket().equals(about.ticket())
-                                && onlyAnswers(next)));
-        return answers && !said.announcesMatter()
-                ? Decision.of(FollowUpCommand.Comment.plain(about.ticket(), said.words()))
-                : decision;
-    }
-
-    /** 全屋都不热 urges nobody, and 80可以 names no time. */
-    private static boolean onlyAnswers(FollowUpCommand command) {
-        return command.is(FollowUpCommand.Comment.class, FollowUpCommand.AskAbout.class, FollowUpCommand.NotFixed.class)
-                && !List.of("when", "registered", "anonymous").contains(command.reply());
     }
 
     Decision onlyAsked() {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.community.LeaveRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
@@ -150,10 +151,16 @@ class AssigneeCommands {
     private Mono<Result> sendOrNote(String words, Ticket ticket, Actor who, MessageContext context) {
         return colleagueWords
                 .forResident(words, ticket, who, context)
-                .flatMap(meant -> colleagueWords.send(meant, ticket, who))
+                .flatMap(meant -> (leavesOut(words, meant) ? colleagueWords.note(words, ticket, who) : Mono.empty())
+                        .then(Mono.defer(() -> colleagueWords.send(meant, ticket, who))))
                 .map(Result::of)
                 .switchIfEmpty(Mono.defer(() -> colleagueWords.note(words, ticket, who))
                         .map(noted -> new Result(noted, true, "", true)));
+    }
+
+    /** What stood before a price is not sent, but colleagues need it. */
+    private static boolean leavesOut(String words, String sent) {
+        return !words.endsWith(sent) && Clauses.itemized(words).size() > 2;
     }
 
     /** Returns why a command is not even tried; empty if it is. */

@@ -17,7 +17,6 @@ import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.QuestionForms;
-import org.bandeng.interpreter.clause.JobWords;
 import org.bandeng.interpreter.command.ToResident;
 import org.bandeng.notification.Notice;
 import org.bandeng.ticket.Actor;
@@ -55,7 +54,7 @@ class ColleagueWords implements ChatFeature {
     Mono<String> forResident(String words, Ticket ticket, Actor author, MessageContext context) {
         // The answer to 是谁家的狗 tells of a neighbour, so such words and confidential tickets always need the tap.
         boolean confidential = Confidentiality.of(context.release().scripts()).covers(ticket);
-        boolean mayAnswer = !confidential && !QuestionForms.isQuestion(words) && JobWords.isImpersonal(words);
+        boolean mayAnswer = !confidential && !QuestionForms.isQuestion(words) && ToResident.isImpersonal(words);
         return Mono.justOrEmpty(ToResident.wordsOf(words))
                 // A second clause may be an aside: 告诉住户我明天去，别说是老王家的.
                 .filter(meant -> !confidential || Clauses.of(meant).size() == 1)

@@ -87,7 +87,7 @@ class JobTalkIT extends TownStories {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             换了个阀芯，这家人真难缠 | 难缠
-            敲门没人，这老太太老放我鸽子   | 鸽子
+            阀芯没货得等两天，这老太太真啰嗦 | 啰嗦
             """)
     void aConfirmedStepKeepsAnAsideInternal(String words, String aside) throws Exception {
         TicketNumber job = offered(auntLi, TAP);
@@ -184,7 +184,7 @@ class JobTalkIT extends TownStories {
 
     @Test
     void aDisputeThatTheStewardGivesUpGoesToTheCommunity() {
-        TicketNumber job = auntLi.reports("3号楼2单元楼上半夜装修太吵了");
+        TicketNumber job = auntLi.reports("5号楼1单元楼上半夜装修太吵了");
         hears(stewardChen, "派给您一单");
 
         stewardChen.says("我劝不动，得让社区出面");
@@ -220,8 +220,8 @@ class JobTalkIT extends TownStories {
     void theAnswerToAPriceReachesTheRepairer(String answer) {
         offered(auntLi, TAP);
         fitterZhao.says("收到");
-        fitterZhao.says("告诉住户换个新的要三十五块钱");
-        hears(auntLi, "三十五");
+        fitterZhao.says("这家人真抠，换个新的要三十五块钱，问问住户换不换");
+        assertThat(hears(auntLi, "三十五块钱，换不换")).doesNotContain("抠");
         aMomentPasses();
 
         auntLi.says(answer);

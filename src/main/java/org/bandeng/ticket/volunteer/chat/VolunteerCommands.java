@@ -67,7 +67,7 @@ class VolunteerCommands implements ChatFeature {
                         (said, context) -> context.isReport(said.words()) ? Mono.empty() : offer(said, context)),
                 ChatCommand.learned(
                         "volunteer-leave",
-                        (said, context) -> context.release().notices().isListed("volunteer-leave", said.words())
+                        (said, context) -> context.isListed("volunteer-leave", said.words())
                                 ? leave(context)
                                 : Mono.just(Notice.of(LEAVE)
                                                 .asking(ChatQuestion.choice(LEAVE, 0)
@@ -100,11 +100,9 @@ class VolunteerCommands implements ChatFeature {
     private Mono<Notice> wish(Arguments said, MessageContext context) {
         String skills = skillsIn(said.words());
         return skills.length() < 2
-                        || context.release()
-                                .notices()
-                                .isListed(
-                                        "volunteer-offer",
-                                        Clauses.itemized(said.words()).get(0))
+                        || context.isListed(
+                                "volunteer-offer",
+                                Clauses.itemized(said.words()).get(0))
                 ? offer(new Arguments(0, skills, ""), context)
                 : Mono.just(Notice.of(JOIN)
                         .with("text", skills)

@@ -79,7 +79,7 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
         if (named.size() == 1
                 && named.get(0).isOpen()
                 && !asked.tickets().equals(List.of(named.get(0).number()))
-                && onlyChooses(step)) {
+                && onlyChooses()) {
             KnownTicket job = named.get(0);
             return Optional.of(
                     asked.tickets().contains(job.number()) && !JobSteps.isForAll(asked.detail()) && isBareName()
@@ -105,15 +105,16 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                 && !decision.has(GeneralCommand.Deny.class, FollowUpCommand.Schedule.class);
     }
 
-    private boolean onlyChooses(String step) {
-        return turn.isExact()
-                || !said.isQuestion()
-                        && !decision.has(FollowUpCommand.Schedule.class)
-                        && (said.length() <= FEW_LETTERS ? !isLikely("note") : isLikely(JobSteps.UNDO))
-                        && decision.each(GeneralCommand.Work.class)
-                                .map(GeneralCommand.Work::action)
-                                .noneMatch(other ->
-                                        (JobSteps.isPublic(other) || JobSteps.passesOn(other)) && isLikely(other));
+    private boolean onlyChooses() {
+        if (turn.isExact()) {
+            return true;
+        }
+        return !said.isQuestion()
+                && !decision.has(FollowUpCommand.Schedule.class)
+                && (said.length() <= FEW_LETTERS ? !isLikely("note") : isLikely(JobSteps.UNDO))
+                && decision.each(GeneralCommand.Work.class)
+                        .map(GeneralCommand.Work::action)
+                        .noneMatch(other -> (JobSteps.isPublic(other) || JobSteps.passesOn(other)) && isLikely(other));
     }
 
     private boolean repeatsYes(String step, Confirmation asked) {

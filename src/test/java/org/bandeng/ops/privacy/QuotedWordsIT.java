@@ -170,9 +170,10 @@ class QuotedWordsIT extends TownStories {
                 .join(tap, new ResidentId(Long.parseLong(idOf(li))), "")
                 .block();
         fitterZhao.says("接单 " + tap);
-        assertThat(wangFang.resolves(tap, "换了阀芯")).isTrue();
-        hears(li, "换了阀芯");
-        hears(reporter, "换了阀芯");
+        // A repair that has not held would return to the repairer, who may then read the number.
+        assertThat(fitterZhao.says("办不了 " + tap + " 这是自家屋里的")).contains("说明了");
+        hears(li, "自家屋里");
+        hears(reporter, "自家屋里");
         reporter.says("1");
         aMomentPasses();
         li.says("2分，吵得我睡不着，电话13705550193");

@@ -25,7 +25,9 @@ class NewsForStaffIT extends PushStories {
         TicketNumber number = report(false);
         assign(number, resolver);
         change(number, TicketAction.ACCEPT, Actor.steward(resolver.id()), "");
-        change(number, TicketAction.RESOLVE, Actor.steward(resolver.id()), "劝过了");
+        // A repair that has not held would return to its resolver.
+        service.change(number, TicketCommand.explained(Actor.steward(resolver.id()), "劝过了"))
+                .block();
 
         service.change(
                         number,

@@ -113,7 +113,13 @@ class OneSubjectTest {
     void aFaultBesidePraiseReachesAPerson() {
         talk.say("表扬一下12号楼1单元的保洁大姐，扫得真干净");
 
-        assertThat(talk.say("就是二楼灯坏了，有空换一下").reply()).contains("另一件事");
+        String words = "就是二楼灯坏了，有空换一下";
+
+        TurnResult result = talk.say(words, forced -> new CommandBuilder(forced.situation(), forced.message())
+                .build(List.of(new Label(Verb.COMMENT, "", SimulatedTickets.NUMBER, words)), 1)
+                .orElseThrow());
+
+        assertThat(result.reply()).contains("另一件事");
         assertThat(talk.done).hasAtLeastOneElementOfType(DialogAction.HandOver.class);
     }
 

@@ -94,8 +94,17 @@ public class ActivityService implements JobHandler {
                     return notifications
                             .withdraw(REMINDER, id)
                             .then(works || after.kind() == Activity.Kind.DUTY ? Mono.empty() : scheduleEvent(after))
+                            .then(correctInvitation(after))
                             .then(tell(after, changed, works));
                 }));
+    }
+
+    /** An invitation that still waits for the morning must not go out with the former time. */
+    private Mono<Void> correctInvitation(Activity activity) {
+        Notice invitation = notices.invitation(activity);
+        return notifications
+                .withdrawBroadcasts(invitation.name(), activity.id())
+                .flatMap(waited -> waited ? audience.tell(activity, List.of(), invitation) : Mono.empty());
     }
 
     private void requirePeriod(Activity.Kind kind, Instant start, Instant end) {

@@ -141,11 +141,13 @@ public class NotificationService {
                 except,
                 json.writeValueAsString(render(notice)));
     }
-    /** Drops the waiting broadcasts of the notice with this name and {@code number}. */
-    public Mono<Void> withdrawBroadcasts(String notice, long number) {
-        return sql.execute(
-                "delete from broadcast where notification -> 'notice' @> $1::jsonb",
-                json.writeValueAsString(Map.of("name", notice, "facts", Map.of("number", String.valueOf(number)))));
+    /** Drops the waiting broadcasts of the notice with this name and {@code number}, and returns whether there were any. */
+    public Mono<Boolean> withdrawBroadcasts(String notice, long number) {
+        return sql.update(
+                        "delete from broadcast where notification -> 'notice' @> $1::jsonb",
+                        json.writeValueAsString(
+                                Map.of("name", notice, "facts", Map.of("number", String.valueOf(number)))))
+                .map(rows -> rows > 0);
     }
 
     /** Withdraws a question from residents who have not received it yet. */

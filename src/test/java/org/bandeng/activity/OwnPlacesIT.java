@@ -100,6 +100,27 @@ class OwnPlacesIT extends TownStories {
     }
 
     @Test
+    void anInvitationThatWaitsForTheMorningIsCorrected() throws Exception {
+        LocalDate day = today().plusDays(5);
+        clock.becomes(today() + "T23:00");
+        String activity = sends(
+                "/inbox/activities",
+                "",
+                "kind=EVENT",
+                "title=义诊",
+                "place=7号楼",
+                "venue=小广场",
+                "start=" + day + "T09:00",
+                "end=" + day + "T11:00");
+
+        sends(activity, "/time-and-place", "venue=活动室");
+        clock.becomes(today().plusDays(1) + "T09:00");
+
+        assertThat(hears(auntLi, "义诊")).contains("活动室");
+        assertThat(heard(auntLi, "")).noneMatch(text -> text.contains("小广场"));
+    }
+
+    @Test
     void aMovedMeetingSaysWhatHasChanged() throws Exception {
         String topic = sends(
                 "/inbox/topics",

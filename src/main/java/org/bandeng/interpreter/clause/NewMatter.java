@@ -187,7 +187,7 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
     /** 工地的灯光整夜照着 takes up a word of the complaint about the 工地, and names no fault of its own. */
     private boolean explains(Earlier earlier) {
         return !words.statesFault()
-                && !report.place().named()
+                && !words.place().named()
                 && SharedCharacters.sharedWords(Excerpt.start(words.letters(), 4), earlier.words) > 0;
     }
 

@@ -307,11 +307,13 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                 .findFirst()
                 .or(turn.subjects()::job);
         if (job.isPresent() && read.stream().allMatch(command -> staysWith(job.get(), command, !named.isEmpty()))) {
-            return Decision.of(new GeneralCommand.Work(
-                    said.isQuestion() ? JobSteps.CARD : JobSteps.TELL_RESIDENT,
-                    job.get().number(),
-                    said.text(),
-                    true));
+            return names().otherJob()
+                    .map(number -> Decision.of(new GeneralCommand.Work(JobSteps.LIST, number, "", true)))
+                    .orElseGet(() -> Decision.of(new GeneralCommand.Work(
+                            said.isQuestion() ? JobSteps.CARD : JobSteps.TELL_RESIDENT,
+                            job.get().number(),
+                            said.text(),
+                            true)));
         }
         // Colleagues answer each other in the conversation, so a question opens no enquiry.
         return decision.only() instanceof GeneralCommand.Ask && free && (turn.subject() == null || job.isPresent())

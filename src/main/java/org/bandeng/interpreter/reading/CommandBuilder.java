@@ -14,6 +14,7 @@ import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.DialogEngine;
+import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.RatingParser;
@@ -216,6 +217,13 @@ public final class CommandBuilder {
 
     /** Said again at the question whether to reopen, it is the answer. */
     private Command notFixed(KnownTicket ticket, Input.Words words) {
+        // A low rating has reopened the ticket, and the survey has asked what is still wrong.
+        DialogFrame asking = situation.dialog().top();
+        if (asking != null
+                && situation.isAskedBy("survey")
+                && asking.answers().getOrDefault("low", Answer.NOTHING).value().equals("true")) {
+            return new DialogCommand.Answer(words);
+        }
         return situation.isAskedToReopen()
                         && new Verdict(Clause.of(situation, message).read(words)).saysNotFixed()
                 ? new DialogCommand.Answer(Input.Words.of(Answer.of(true).text()))

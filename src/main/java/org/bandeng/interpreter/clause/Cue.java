@@ -32,6 +32,7 @@ public enum Cue implements Coded {
     EACH("都"),
     TOO("也"),
     MY_HOME("我家"),
+    MYSELF("我"),
     PERSISTS("还是", "还不", "还没", "还在", "仍然", "依然"),
     NOT_YET("没"),
     ASKING("问"),

@@ -1,5 +1,7 @@
 package org.bandeng.interpreter.policy;
 
+import org.bandeng.interpreter.clause.Cue;
+
 import java.util.List;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Situation;
@@ -26,12 +28,15 @@ record MoveAwayRule(Turn turn, Situation situation, Clause said, Decision decisi
         return turn.withAttempts(List.of()).withDecision(new Decision.Confirm(otherMatters(), question));
     }
 
-    /** Beside a ticket, 搬走了 is more likely about the clutter, so the model decides. */
+    /** Beside a ticket, 搬走了 is more likely about the clutter, so the model decides unless the phrase names its writer. */
     private boolean seemsGone() {
         boolean idle = (turn.subject() == null || turn.subject() instanceof Subject.OfFeature)
                 && !turn.withStaff()
                 && !situation.sender().staff();
-        return (idle && (said.isListed("move-away") || said.probability(Label::isMoveAway) >= Thresholds.LIKELY))
+        boolean ofSelf =
+                said.has(Cue.MYSELF) && !turn.withStaff() && !situation.sender().staff();
+        return (ofSelf && said.isListed("move-away"))
+                || (idle && (said.isListed("move-away") || said.probability(Label::isMoveAway) >= Thresholds.LIKELY))
                 || turn.readings().shareOf(Label::isMoveAway) >= Thresholds.LIKELY;
     }
 

@@ -1,13 +1,12 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.clause.Cue;
-
 import java.util.List;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;

@@ -82,6 +82,18 @@ class OwnPlacesIT extends TownStories {
         assertThat(ticket(lamp).summary()).doesNotContain("理发");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"周六我闺女来接我，头就不理了", "周六我去不成了"})
+    void anAbsenceThatNamesOnlyTheDayReachesTheOrganizerAfterAReport(String words) throws Exception {
+        serviceDay();
+        TicketNumber lamp = auntLi.reports("7号楼1单元楼道灯坏了");
+
+        assertThat(auntLi.says(words)).contains("便民服务日", "编号 " + lamp);
+
+        hears(convenor, words);
+        assertThat(slots()).hasSize(1);
+    }
+
     @Test
     void thoseWhoComeAreToldWhatHasChangedAndAreRemindedOfTheNewDay() throws Exception {
         String activity = serviceDay();

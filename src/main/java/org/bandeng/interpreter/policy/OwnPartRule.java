@@ -48,11 +48,19 @@ record OwnPartRule(Turn turn, Situation situation, Clause said, Decision decisio
                 .map(any -> offered(GeneralCommand.Feature.OWN_TASK, ""));
         String evidence =
                 hasNoOtherSubject() && decision.named().findAny().isEmpty() ? "" : GeneralCommand.Feature.BY_NAME;
-        return Stream.concat(
-                        task,
-                        Stream.of(offered(GeneralCommand.Feature.OWN_PLACE, evidence))
-                                .filter(any -> fitsPlace()))
-                .toList();
+        Stream<Decision> place = Stream.concat(
+                        Stream.of(offered(GeneralCommand.Feature.OWN_PLACE, evidence)), besideComment())
+                .filter(any -> fitsPlace());
+        return Stream.concat(task, place).toList();
+    }
+
+    /** After a report, 周六我去不成了 may mean the repairer's visit or that day's activity, so both get the words. */
+    private Stream<Decision> besideComment() {
+        return decision.each(FollowUpCommand.Comment.class)
+                .filter(any -> said.has(Cue.MYSELF) && !said.has(Cue.MY_HOME) && !said.statesFault())
+                .limit(1)
+                .map(comment -> offered(GeneralCommand.Feature.OWN_PLACE, "")
+                        .withLast(FollowUpCommand.Comment.plain(comment.ticket(), said.words())));
     }
 
     /** 是保险丝烧了 reads as a report from a resident, so the words are read as an assignee's. A volunteer's own report stays one. */

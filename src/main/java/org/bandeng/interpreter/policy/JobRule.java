@@ -45,8 +45,8 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
             return turn.withDecision(
                     answer.or(this::acknowledged).or(this::doubtfulResult).orElse(decision));
         }
-        Turn next =
-                turn.withDecision(withReader(toResident().or(this::acknowledged).orElseGet(this::steps)));
+        Decision read = toResident().or(this::acknowledged).orElseGet(this::steps);
+        Turn next = turn.withDecision(new JobWarnings(turn, situation, said, read).apply());
         // The office's knowledge answers a colleague too, unless they ask about the job.
         return (decision.has(GeneralCommand.Ask.class) || said.isQuestion())
                         && !next.decision().equals(decision)
@@ -54,18 +54,6 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                         && turn.readings().probabilityOf(Verb.WORK) < Thresholds.TO_ACT
                 ? next.attempting(List.of(Decision.of(new GeneralCommand.AnswerIfKnown(said.text()))))
                 : next;
-    }
-
-    /** Nobody is told of an internal note, so staff get the words that may be a cry for help which no model has recognized. */
-    private Decision withReader(Decision decided) {
-        boolean onlyNoted = decided.has(GeneralCommand.Work.class)
-                && decided.all(
-                        command -> command instanceof GeneralCommand.Work work && JobSteps.isNote(work.action()));
-        return onlyNoted
-                        && turn.message().mayTellOfHarm()
-                        && turn.readings().probabilityOf(Verb.WORK) < Thresholds.IN_STORY
-                ? decided.withLast(GeneralCommand.PassOn.BESIDE_NOTE)
-                : decided;
     }
 
     /** Reads 是的，修好了 as a yes, and 灯那个 as the choice of a job. */

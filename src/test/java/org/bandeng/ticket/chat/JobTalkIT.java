@@ -193,6 +193,27 @@ class JobTalkIT extends TownStories {
         assertThat(ticket(job).level()).isEqualTo(Level.COMMUNITY);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"热水器漏电，叫他们先别用", "窗扇快掉了，叫他们别推，小孩离远点", "总阀我关了，让他家先别开"})
+    void aWarningReachesStaffAndClosesNothing(String warning) {
+        TicketNumber job = offered(auntLi, TAP);
+
+        assertThat(fitterZhao.says(warning)).contains("也转给工作人员了", "转给居民").doesNotContain("要办结吗");
+
+        assertThat(ticket(job).status().isOpen()).isTrue();
+        assertThat(toResident()).doesNotContain(warning);
+    }
+
+    @Test
+    void aWarningBesideAResultReachesStaffAndTheJobCanBeClosed() {
+        TicketNumber job = offered(auntLi, TAP);
+
+        assertThat(fitterZhao.says("修好了，胶没干，让他们先别开")).contains("也转给工作人员了", "要办结吗");
+        fitterZhao.says("是");
+
+        assertThat(ticket(job).status()).isEqualTo(TicketStatus.RESOLVED);
+    }
+
     @Test
     void aResolutionOfSomebodyElseIsNotTakenBack() {
         TicketNumber job = offered(auntLi, TAP);

@@ -95,6 +95,16 @@ class OwnPlacesIT extends TownStories {
     }
 
     @Test
+    void wordsAfterAComplaintAboutANeighbourDoNotReachTheOrganizer() throws Exception {
+        String activity = serviceDay();
+        auntLi.reports("7号楼1单元楼上半夜太吵");
+
+        assertThat(auntLi.says("周六晚上又闹，我受不了了")).doesNotContain("便民服务日");
+
+        assertThat(page(activity).text()).doesNotContain("受不了");
+    }
+
+    @Test
     void thoseWhoComeAreToldWhatHasChangedAndAreRemindedOfTheNewDay() throws Exception {
         String activity = serviceDay();
         LocalDate sunday = today().plusDays(6);

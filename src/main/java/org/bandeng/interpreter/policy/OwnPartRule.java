@@ -2,6 +2,7 @@ package org.bandeng.interpreter.policy;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
@@ -17,6 +18,7 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.ToResident;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.notification.ChatQuestion;
 
@@ -56,11 +58,24 @@ record OwnPartRule(Turn turn, Situation situation, Clause said, Decision decisio
 
     /** After a report, 周六我去不成了 may mean the repairer's visit or that day's activity, so both get the words. */
     private Stream<Decision> besideComment() {
-        return decision.each(FollowUpCommand.Comment.class)
-                .filter(any -> said.has(Cue.MYSELF) && !said.has(Cue.MY_HOME) && !said.statesFault())
-                .limit(1)
-                .map(comment -> offered(GeneralCommand.Feature.OWN_PLACE, "")
-                        .withLast(FollowUpCommand.Comment.plain(comment.ticket(), said.words())));
+        boolean fits = decision.has(FollowUpCommand.Comment.class)
+                && decision.each(FollowUpCommand.Comment.class).allMatch(this::mayShare)
+                && !said.has(Cue.MY_HOME)
+                && !said.statesFault();
+        Stream<Command> both = Stream.concat(
+                offered(GeneralCommand.Feature.OWN_PLACE, "").commands().stream(), decision.commands().stream());
+        return fits ? Stream.of(new Decision.Execute(both.distinct().toList())) : Stream.empty();
+    }
+
+    /** An organizer must not read what follows a complaint about a neighbour, or a wish to stay anonymous. */
+    private boolean mayShare(FollowUpCommand.Comment comment) {
+        KnownTicket ticket = comment.ticket();
+        return comment.isNote()
+                && !situation.isScript(ticket.script(), script -> script.head().confidential())
+                && !NeighbourComplaint.CATEGORIES.contains(ticket.script())
+                && NeighbourComplaint.in(ticket.script(), ticket.words()).isEmpty()
+                && ToResident.isImpersonal(said.text())
+                && !ToResident.asksForSecrecy(said.text());
     }
 
     /** 是保险丝烧了 reads as a report from a resident, so the words are read as an assignee's. A volunteer's own report stays one. */

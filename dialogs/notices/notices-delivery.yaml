@@ -20,6 +20,7 @@ alarm-hazard: 【{text}】
 alarm-personal: 有人需要帮助
 alarm-unconfirmed: 【可能有危险】
 # 居民没说在哪里时写的地点。冒号前面不超过四个字，模板消息里才不会被截掉。
+alarm-at-job: 在办的单：{text}
 alarm-at-home: 登记住址：{text}
 alarm-at-latest: 上次报修：{text}
 alarm-no-place: 居民还没说在哪里

@@ -38,6 +38,19 @@ class StaffTemplatesIT extends TownStories {
         assertThat(templateAfter(writer, "有人晕倒了")).contains("急病", "上次报修：幸福里4号楼1单元");
     }
 
+    @ParameterizedTest
+    @CsvSource({"20, 在办的单：幸福里4号楼1单元601", "180, 还没说在哪里"})
+    void aRepairersAlarmNamesTheJobInHand(int minutesLater, String place) {
+        hears(fitterZhao, "编号 " + livingAt("4号楼1单元601").reports("我家厨房水龙头坏了"));
+        aMomentPasses();
+        fitterZhao.says("收到");
+        clock.goOn(Duration.ofMinutes(minutesLater));
+
+        fitterZhao.says("厨房一股煤气味");
+
+        assertThat(hears(convenor, "【燃气泄漏】")).contains(place);
+    }
+
     @Test
     void aStrangersAlarmSaysThatNoPlaceIsKnown() {
         assertThat(templateAfter(TestResident.of(program), "着火了")).contains("【着火】", "还没说在哪里");

@@ -1,12 +1,16 @@
 package org.bandeng.ticket.notification;
 
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentRepository;
+import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.emergency.EmergencyCards;
 import org.bandeng.nlu.danger.Hazard;
 import org.bandeng.notification.NoticeTemplates;
@@ -29,7 +33,11 @@ class AlarmFacts {
 
     private static final int LATEST_TICKETS = 10;
 
+    /** For this long after a job's last change, its assignee may be there. */
+    private static final Duration AT_WORK = Duration.ofHours(2);
+
     private final TriageService triages;
+    private final StaffRepository staff;
     private final ResidentRepository residents;
     private final TicketRepository tickets;
     private final PlaceRepository places;
@@ -86,11 +94,13 @@ class AlarmFacts {
             return Mono.just(said.isEmpty() ? text("alarm-ask-place", "") : said);
         }
         boolean withRoom = reader.mayWorkOn(ticket);
-        return residents
-                .find(ticket.resident())
+        Mono<String> home = Mono.defer(() -> residents.find(ticket.resident()))
                 .filter(writer -> writer.home() != null)
                 .map(writer ->
-                        text("alarm-at-home", directory.nameOf(writer.home()) + (withRoom ? writer.homeRoom() : "")))
+                        text("alarm-at-home", directory.nameOf(writer.home()) + (withRoom ? writer.homeRoom() : "")));
+        return jobInHand(ticket, reader)
+                .map(job -> text("alarm-at-job", withRoom ? job.placeText() : directory.nameOf(job.place())))
+                .switchIfEmpty(home)
                 .switchIfEmpty(Mono.defer(() -> latestWithPlace(ticket, reader, directory))
                         .map(latest -> text(
                                 "alarm-at-latest", withRoom ? latest.placeText() : directory.nameOf(latest.place()))))
@@ -113,6 +123,18 @@ class AlarmFacts {
                         : latestWithPlace(alarm, reader, directory)
                                 .filter(latest -> latest.placeText().startsWith(alarm.placeText()))
                                 .map(latest -> "alarm-at-latest"));
+    }
+
+    /** A colleague who smells gas in a flat is at their job, and not at home. */
+    private Mono<Ticket> jobInHand(Ticket alarm, TicketVisibility reader) {
+        return staff.findByResident(alarm.resident())
+                .flatMapMany(writer -> tickets.assignedTo(writer.id()))
+                .filter(job -> job.place() != null
+                        && !job.id().equals(alarm.id())
+                        && !job.allows(TicketAction.ACCEPT)
+                        && job.updatedAt().plus(AT_WORK).isAfter(alarm.openedAt())
+                        && !reader.confidentiality().covers(job))
+                .reduce(BinaryOperator.maxBy(Comparator.comparing(Ticket::updatedAt)));
     }
 
     /** The place of a confidential complaint would tell whom the writer has complained of. */

@@ -22,18 +22,4 @@ class ToResidentTest {
     void onlyAPlainOpeningAddressesTheResident(String text, String words) {
         assertThat(ToResident.wordsOf(text).orElse(null)).isEqualTo(words);
     }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            热水器漏电，叫他们先别用 | true
-            让住户不要开窗 | true
-            他家别的地方没问题 | false
-            这家人特别难缠 | false
-            旧的她不要了 | false
-            别告诉她是楼上漏的 | false
-            别催，我一会儿去他家 | false
-            """)
-    void aWarningForbidsTheResidentSomething(String text, boolean warns) {
-        assertThat(ToResident.mayWarn(text)).isEqualTo(warns);
-    }
 }

@@ -22,20 +22,11 @@ public final class ToResident {
 
     private static final Pattern THIRD_PERSON = Pattern.compile("(?<!其)[他她]|[这那][家户人]|人家|老[太头]|[住业][户主]|居民");
 
-    private static final Pattern FORBIDS = Pattern.compile("(?<![特分个区])别(?![的人处])|不要(?![了紧])");
-
     private ToResident() {}
 
     /** Returns whether the words ask the reader to keep something to themselves. */
     public static boolean asksForSecrecy(String text) {
         return SECRET.matcher(text).find();
-    }
-
-    /** Returns whether a clause may tell the resident not to do something: 叫他们先别用. */
-    public static boolean mayWarn(String text) {
-        return Clauses.itemized(text).stream()
-                .anyMatch(clause ->
-                        speaksOfThem(clause) && FORBIDS.matcher(clause).find() && !asksForSecrecy(clause));
     }
 
     /** Returns whether the words may be about the resident. An answer to them says 您, or names nobody. */

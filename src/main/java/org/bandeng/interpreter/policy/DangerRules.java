@@ -9,7 +9,6 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
-import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -111,16 +110,17 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
                 ? situation.texts().render("crisis-number", Map.of())
                 : sign.map(DangerSigns.Sign::call).orElse("");
         return new Decision.Confirm(
-                ordinary.commands().isEmpty() ? List.of(noted(ordinary)) : ordinary.commands(),
+                noted(ordinary).commands(),
                 new Confirmation(Confirmation.Kind.DANGER, List.of(), message.text(), 0, call));
     }
 
     /** The question about danger takes the place of that about a job, whose card still offers the step. */
-    private Command noted(Decision ordinary) {
-        return ordinary instanceof Decision.Confirm asked && asked.asks(Confirmation.Kind.WORK)
-                ? new GeneralCommand.Work(
-                        JobSteps.ASIDE, asked.question().tickets().get(0), message.text(), true)
-                : turn.safe();
+    private Decision noted(Decision ordinary) {
+        if (ordinary instanceof Decision.Confirm asked && asked.asks(Confirmation.Kind.WORK)) {
+            return ordinary.withFirst(new GeneralCommand.Work(
+                    JobSteps.ASIDE, asked.question().tickets().get(0), message.text(), true));
+        }
+        return ordinary.commands().isEmpty() ? Decision.of(turn.safe()) : ordinary;
     }
 
     /** Two harmless pieces of a story can be a danger together: 家里没电了, then 我妈要用制氧机. */

@@ -99,10 +99,7 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
 
     /** After the resident has written, the words are more likely the answer to them. */
     private double needed(String step) {
-        boolean answers = turn.subjects()
-                .job()
-                .filter(job -> !isOffered(job) && job.lastWord() == KnownTicket.LastWord.OURS)
-                .isPresent();
+        boolean answers = turn.subjects().job().filter(JobGuess::awaitsAnswer).isPresent();
         return answers || step.equals(JobSteps.EXPLAIN) ? Thresholds.TO_ACT : TO_ASK;
     }
 
@@ -235,6 +232,11 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
 
     static boolean isOffered(KnownTicket job) {
         return job.status() == KnownTicket.Status.DISPATCHED;
+    }
+
+    /** Returns whether the last word on an accepted job went to the assignee, as a resident's question does. */
+    static boolean awaitsAnswer(KnownTicket job) {
+        return !isOffered(job) && job.lastWord() == KnownTicket.LastWord.OURS;
     }
 
     private Command on(KnownTicket job, String step) {

@@ -42,11 +42,10 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
         Optional<Decision> answer =
                 situation.confirmation(Confirmation.Kind.WORK).flatMap(this::answerTo);
         if (answer.isPresent() || turn.isExact()) {
-            return turn.withDecision(
+            return withWarnings(
                     answer.or(this::acknowledged).or(this::doubtfulResult).orElse(decision));
         }
-        Decision read = toResident().or(this::acknowledged).orElseGet(this::steps);
-        Turn next = turn.withDecision(new JobWarnings(turn, situation, said, read).apply());
+        Turn next = withWarnings(toResident().or(this::acknowledged).orElseGet(this::steps));
         // The office's knowledge answers a colleague too, unless they ask about the job.
         return (decision.has(GeneralCommand.Ask.class) || said.isQuestion())
                         && !next.decision().equals(decision)
@@ -54,6 +53,10 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                         && turn.readings().probabilityOf(Verb.WORK) < Thresholds.TO_ACT
                 ? next.attempting(List.of(Decision.of(new GeneralCommand.AnswerIfKnown(said.text()))))
                 : next;
+    }
+
+    private Turn withWarnings(Decision read) {
+        return turn.withDecision(new JobWarnings(turn, situation, said, read).apply());
     }
 
     /** Reads 是的，修好了 as a yes, and 灯那个 as the choice of a job. */

@@ -208,7 +208,18 @@ class JobTalkIT extends TownStories {
     void aWarningBesideAResultReachesStaffAndTheJobCanBeClosed() {
         TicketNumber job = offered(auntLi, TAP);
 
-        assertThat(fitterZhao.says("修好了，胶没干，让他们先别开")).contains("也转给工作人员了", "要办结吗");
+        assertThat(fitterZhao.says("换了阀芯，让他们别使劲拧")).contains("也转给工作人员了", "要办结吗");
+        fitterZhao.says("是");
+
+        assertThat(ticket(job).status()).isEqualTo(TicketStatus.RESOLVED);
+    }
+
+    @Test
+    void aWarningThatStillWaitsDoesNotSwallowTheNext() {
+        TicketNumber job = offered(auntLi, TAP);
+        assertThat(fitterZhao.says("总阀我关了，让他家先别开")).contains("也转给工作人员了");
+
+        assertThat(fitterZhao.says("换了阀芯，让他们别使劲拧")).contains("要办结吗");
         fitterZhao.says("是");
 
         assertThat(ticket(job).status()).isEqualTo(TicketStatus.RESOLVED);

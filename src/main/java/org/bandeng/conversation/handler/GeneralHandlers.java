@@ -115,9 +115,8 @@ public class GeneralHandlers implements CommandHandlers {
     private Mono<TurnResult> passOn(GeneralCommand.PassOn command, MessageContext context) {
         boolean noted = command.equals(GeneralCommand.PassOn.BESIDE_NOTE);
         if (noted && context.resident().isWithStaff() && context.before().passedOnAt() != null) {
-            // Earlier words still wait, and staff need no second alert. An empty result would decline the whole
-            // message.
-            return Mono.just(TurnResult.silent(context.before()));
+            // Earlier words still wait, and staff need no second alert.
+            return Mono.empty();
         }
         ReplyPart reply =
                 context.part(noted ? ReplyPart.Kind.ADVICE : ReplyPart.Kind.ANSWER, command.notice(), Map.of());

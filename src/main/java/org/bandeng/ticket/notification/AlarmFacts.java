@@ -1,9 +1,7 @@
 package org.bandeng.ticket.notification;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Map;
-import java.util.function.BinaryOperator;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.Place;
@@ -18,6 +16,7 @@ import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.TriageService;
 import org.springframework.stereotype.Component;
@@ -94,13 +93,13 @@ class AlarmFacts {
             return Mono.just(said.isEmpty() ? text("alarm-ask-place", "") : said);
         }
         boolean withRoom = reader.mayWorkOn(ticket);
-        Mono<String> home = Mono.defer(() -> residents.find(ticket.resident()))
+        return residents
+                .find(ticket.resident())
                 .filter(writer -> writer.home() != null)
                 .map(writer ->
-                        text("alarm-at-home", directory.nameOf(writer.home()) + (withRoom ? writer.homeRoom() : "")));
-        return jobInHand(ticket, reader)
-                .map(job -> text("alarm-at-job", withRoom ? job.placeText() : directory.nameOf(job.place())))
-                .switchIfEmpty(home)
+                        text("alarm-at-home", directory.nameOf(writer.home()) + (withRoom ? writer.homeRoom() : "")))
+                .switchIfEmpty(Mono.defer(() -> jobInHand(ticket, reader))
+                        .map(job -> text("alarm-at-job", withRoom ? job.placeText() : directory.nameOf(job.place()))))
                 .switchIfEmpty(Mono.defer(() -> latestWithPlace(ticket, reader, directory))
                         .map(latest -> text(
                                 "alarm-at-latest", withRoom ? latest.placeText() : directory.nameOf(latest.place()))))
@@ -125,16 +124,19 @@ class AlarmFacts {
                                 .map(latest -> "alarm-at-latest"));
     }
 
-    /** A colleague who smells gas in a flat is at their job, and not at home. */
+    /** A colleague who smells gas in a flat is at their job. With several in hand, a guess could send help to the wrong door. */
     private Mono<Ticket> jobInHand(Ticket alarm, TicketVisibility reader) {
         return staff.findByResident(alarm.resident())
                 .flatMapMany(writer -> tickets.assignedTo(writer.id()))
                 .filter(job -> job.place() != null
                         && !job.id().equals(alarm.id())
                         && !job.allows(TicketAction.ACCEPT)
-                        && job.updatedAt().plus(AT_WORK).isAfter(alarm.openedAt())
-                        && !reader.confidentiality().covers(job))
-                .reduce(BinaryOperator.maxBy(Comparator.comparing(Ticket::updatedAt)));
+                        && job.status() != TicketStatus.WAITING
+                        && job.updatedAt().plus(AT_WORK).isAfter(alarm.openedAt()))
+                .collectList()
+                .filter(jobs -> jobs.size() == 1)
+                .map(jobs -> jobs.get(0))
+                .filter(job -> !reader.confidentiality().covers(job));
     }
 
     /** The place of a confidential complaint would tell whom the writer has complained of. */

@@ -211,8 +211,9 @@ public class CommandExecutor {
         }
         Mono<TurnResult> result = Mono.defer(() -> handlerOf(command).handle(command, context.with(before.after())))
                 .map(before::then);
-        return (before.replies().isEmpty() ? result : result.defaultIfEmpty(before))
-                .flatMap(done -> inOrder(rest, done, context));
+        // Staff may have been told already. That must not decline the rest of the message.
+        boolean mayDecline = before.replies().isEmpty() && !command.equals(GeneralCommand.PassOn.BESIDE_NOTE);
+        return (mayDecline ? result : result.defaultIfEmpty(before)).flatMap(done -> inOrder(rest, done, context));
     }
 
     private CommandHandler<?> handlerOf(Command command) {

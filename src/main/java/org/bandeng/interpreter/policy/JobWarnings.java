@@ -1,7 +1,6 @@
 package org.bandeng.interpreter.policy;
 
 import org.bandeng.interpreter.Confirmation;
-import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Clause;
@@ -55,7 +54,7 @@ record JobWarnings(Turn turn, Situation situation, Clause said, Decision decisio
 
     /** Staff follow an emergency anyway. */
     private boolean isOnAlarm() {
-        return turn.subjects().job().filter(KnownTicket::urgent).isPresent();
+        return turn.subjects().job().filter(job -> job.urgent() && job.isOpen()).isPresent();
     }
 
     private boolean findsDanger() {
@@ -67,7 +66,8 @@ record JobWarnings(Turn turn, Situation situation, Clause said, Decision decisio
     private boolean advises() {
         return said.parts().size() > 1
                 && !said.isQuestion()
-                && turn.subjects().job().filter(JobGuess::awaitsAnswer).isEmpty()
+                && !(turn.subjects().job().filter(JobGuess::awaitsAnswer).isPresent()
+                        && ToResident.isImpersonal(said.text()))
                 && turn.readings()
                                 .shareOf(label -> label.verb() == Verb.WORK
                                         && label.kind().equals(JobSteps.TELL_RESIDENT))

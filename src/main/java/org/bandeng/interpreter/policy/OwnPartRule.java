@@ -2,7 +2,6 @@ package org.bandeng.interpreter.policy;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
@@ -72,8 +71,7 @@ record OwnPartRule(Turn turn, Situation situation, Clause said, Decision decisio
         KnownTicket ticket = comment.ticket();
         return comment.isNote()
                 && !situation.isScript(ticket.script(), script -> script.head().confidential())
-                && !NeighbourComplaint.CATEGORIES.contains(ticket.script())
-                && NeighbourComplaint.in(ticket.script(), ticket.words()).isEmpty()
+                && !said.read(ticket.words()).accusesNeighbour(ticket.script())
                 && ToResident.isImpersonal(said.text())
                 && !ToResident.asksForSecrecy(said.text());
     }

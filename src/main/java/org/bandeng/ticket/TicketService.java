@@ -64,7 +64,12 @@ public class TicketService {
             Actor actor,
             BiFunction<AssignmentPolicy, RoutingCriteria, Optional<AssignmentPolicy.RoutingDecision>> routing) {
         RoutingCriteria criteria = new RoutingCriteria(
-                ticket.category(), ticket.place(), ticket.urgent(), ticket.today(), ticket.summary());
+                ticket.category(),
+                ticket.place(),
+                ticket.urgent(),
+                ticket.today(),
+                ticket.summary(),
+                ticket.resident());
         return reassignments.loadAssignmentPolicy().flatMap(assignmentPolicy -> {
             AssignmentPolicy.@Nullable RoutingDecision given =
                     routing.apply(assignmentPolicy, criteria).orElse(null);

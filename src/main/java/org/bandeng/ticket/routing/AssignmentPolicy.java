@@ -13,6 +13,7 @@ import org.bandeng.community.AreaRole;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
+import org.bandeng.community.ResidentId;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.RoleAssignments.Reach;
 import org.bandeng.community.StaffId;
@@ -35,13 +36,24 @@ public record AssignmentPolicy(
 
     /** The ticket attributes that routing depends on. A matter for today is also urgent while somebody on duty is sought. */
     public record RoutingCriteria(
-            String category, @Nullable PlaceId place, boolean urgent, boolean today, String summary) {
+            String category,
+            @Nullable PlaceId place,
+            boolean urgent,
+            boolean today,
+            String summary,
+            @Nullable ResidentId reporter) {
 
         /** The editor puts an added question behind this bar. Its words are the office's, and tell nothing about the trade. */
         private static final Pattern ADDED_QUESTION = Pattern.compile("｜[^｜：]*+：[^｜；]*+");
 
         public RoutingCriteria {
             summary = ADDED_QUESTION.matcher(summary).replaceAll("");
+        }
+
+        /** Creates criteria that hold for any reporter. */
+        public RoutingCriteria(
+                String category, @Nullable PlaceId place, boolean urgent, boolean today, String summary) {
+            this(category, place, urgent, today, summary, null);
         }
 
         /** Creates the criteria of an emergency or an ordinary ticket. */
@@ -51,7 +63,16 @@ public record AssignmentPolicy(
 
         public static RoutingCriteria of(Ticket ticket) {
             return new RoutingCriteria(
-                    ticket.category(), ticket.place(), ticket.urgent(), ticket.isForToday(), ticket.summary());
+                    ticket.category(),
+                    ticket.place(),
+                    ticket.urgent(),
+                    ticket.isForToday(),
+                    ticket.summary(),
+                    ticket.resident());
+        }
+
+        boolean isReportedBy(StaffMember member) {
+            return reporter != null && (reporter.equals(member.weChat()) || reporter.equals(member.weCom()));
         }
 
         RequestKind kind() {
@@ -59,7 +80,7 @@ public record AssignmentPolicy(
         }
 
         RoutingCriteria asPressing() {
-            return new RoutingCriteria(category, place, true, true, summary);
+            return new RoutingCriteria(category, place, true, true, summary, reporter);
         }
 
         boolean countsElapsedTime() {
@@ -318,6 +339,8 @@ public record AssignmentPolicy(
         boolean emergency = criteria.urgent() && !criteria.today();
         return rules().titles(level, criteria, reach).stream()
                 .map(equals -> roles.onDutyFor(equals, reach, place, directory, deadlines.calendar(), local()).stream()
+                        // Whoever has raised the alarm may be the one who needs help.
+                        .filter(member -> !(emergency && criteria.isReportedBy(member)))
                         .map(StaffMember::id)
                         .toList())
                 .flatMap(onDuty -> (emergency

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.TownStories;
 import org.bandeng.community.StaffId;
+import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Level;
@@ -223,6 +224,31 @@ class JobTalkIT extends TownStories {
         fitterZhao.says("是");
 
         assertThat(ticket(job).status()).isEqualTo(TicketStatus.RESOLVED);
+    }
+
+    @Test
+    void aRepairerIsNotSentToTheirOwnAlarm() {
+        fitterZhao.says("我被困在电梯里了");
+        hears(convenor, "还没有人接，请安排");
+        fitterZhao.says("7号楼1单元");
+        hears(convenor, "7号楼1单元");
+
+        assertThat(heard(fitterZhao, "")).noneMatch(text -> text.contains("派给您"));
+    }
+
+    @Test
+    void aRepairersAlarmGoesToTheNextColleague() {
+        program.bean(DirectoryImportService.class)
+                .importFiles(List.of(new DirectoryImportService.NamedFile("people.csv", """
+                name,role,scope,rank,duty
+                孙师傅,物业维修,幸福里,2,
+                """)))
+                .block();
+        TestResident fitterSun = linked("孙师傅");
+
+        fitterZhao.says("我被困在7号楼1单元电梯里了");
+
+        assertThat(hears(fitterSun, "被困")).contains("派给您");
     }
 
     @Test

@@ -172,7 +172,7 @@ record ThresholdRule(Turn turn, Readings readings) {
 
     /** A doubtful step changes no time, and its words still reach the other side. Only a sure one may undo an agreed time. */
     private Command ifProbableStep(FollowUpCommand.Schedule step) {
-        double needed = step.step() == Step.ASK ? 0 : Thresholds.TO_ACT;
+        double needed = neededFor(step);
         // Calling a visit off says no to its time, too.
         if (reaches(
                 needed,
@@ -190,6 +190,17 @@ record ThresholdRule(Turn turn, Readings readings) {
                         step.words().text(),
                         true)
                 : FollowUpCommand.Comment.plain(step.ticket(), step.words());
+    }
+
+    /** Until somebody has named a time, a resident's 星期六要去闺女家 is only a piece of their story. */
+    private static double neededFor(FollowUpCommand.Schedule step) {
+        if (step.step() == Step.ASK) {
+            return 0;
+        }
+        boolean first = step.step() == Step.PROPOSE
+                && !step.ticket().isAssigned()
+                && !step.ticket().visit().hasTime();
+        return first ? Thresholds.IN_STORY : Thresholds.TO_ACT;
     }
 
     /** Only the learned model's probabilities are measured, so a language model's choice skips no question. */

@@ -94,6 +94,44 @@ class OwnPlacesIT extends TownStories {
         assertThat(slots()).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"棉衣拉链坏了，就不拿去了", "那件棉衣破了个洞，不捐了", "不捐了，棉衣袖子烂了"})
+    void aFaultThatIsTheReasonForBackingOutOpensNoTicket(String words) throws Exception {
+        bringingCoats();
+
+        assertThat(auntLi.says(words)).contains("冬衣回收", "也转给工作人员了");
+
+        hears(convenor, words);
+        assertThat(program.rows("select 1 from ticket")).isEmpty();
+        assertThat(slots()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"门卫那儿的灯坏了，棉衣我就不拿去了", "电梯坏了，棉衣不拿下去了"})
+    void aReasonThatTheOfficeMendsStaysAReport(String words) throws Exception {
+        bringingCoats();
+
+        assertThat(auntLi.says(words)).contains("登记好了");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"会客厅的空调坏了，不制冷了", "会客厅电视坏了，看不了了"})
+    void aFaultInTheRoomOfADutyStaysAReport(String words) throws Exception {
+        onDuty();
+
+        assertThat(auntLi.says(words)).contains("登记好了");
+    }
+
+    @Test
+    void aPlanForTheDayIsNoWishForAVisit() throws Exception {
+        serviceDay();
+        TicketNumber lamp = auntLi.reports("7号楼1单元楼道灯坏了");
+
+        assertThat(auntLi.says("星期六要去闺女家")).doesNotContain("想约");
+
+        assertThat(ticket(lamp).summary()).contains("要去闺女家");
+    }
+
     @Test
     void wordsAfterAComplaintAboutANeighbourDoNotReachTheOrganizer() throws Exception {
         String activity = serviceDay();
@@ -227,6 +265,21 @@ class OwnPlacesIT extends TownStories {
         auntLi.says("李阿姨");
         clock.goOn(Duration.ofHours(26));
         return duty;
+    }
+
+    private void bringingCoats() throws Exception {
+        sends(
+                "/inbox/activities",
+                "",
+                "kind=COLLECTION",
+                "title=冬衣回收",
+                "place=7号楼",
+                "venue=门卫",
+                "start=" + today() + "T10:00",
+                "end=" + today().plusDays(3) + "T17:00");
+        hears(auntLi, "冬衣回收");
+        assertThat(auntLi.says("算我一个，两件棉衣")).contains("报上了");
+        clock.goOn(Duration.ofHours(26));
     }
 
     private String serviceDay() throws Exception {

@@ -61,9 +61,11 @@ class AbsenceCommands implements ChatFeature {
                 ChatCommand.of(CANCEL, (said, context) -> cancel(said.option(), "", context)),
                 ChatCommand.learned("duty-leave", (said, context) -> leave(said.words(), context)),
                 ChatCommand.learned(GeneralCommand.Feature.OWN_PLACE, (said, context) -> places.of(context.sender())
-                        .filter(own -> said.comment().isEmpty()
-                                ? places.isNamed(own, said.words())
-                                : places.isCalled(own, said.words()))
+                        .filter(own -> switch (said.comment()) {
+                            case GeneralCommand.Feature.BY_PART -> places.namesPart(own, said.words());
+                            case GeneralCommand.Feature.BY_NAME -> places.isCalled(own, said.words());
+                            default -> places.isNamed(own, said.words());
+                        })
                         .next()
                         .flatMap(own -> noted(own, said.words(), context))),
                 answer(ABSENT, this::giveUp),

@@ -64,10 +64,15 @@ class OwnPlaces {
 
     /** Returns whether the words have its title, its slot or what is brought. */
     boolean isCalled(Own own, String words) {
-        String called = own.activity.title() + "\n" + own.names(own.slots()) + "\n"
-                + own.signUps.get(0).note();
-        return SharedCharacters.sharedWords(words, called) > 0
+        return SharedCharacters.sharedWords(words, own.activity.title()) > 0
+                || namesPart(own, words)
                 || (own.isDuty() && words.matches(".*(?:[值换替顶调的]班|轮值).*"));
+    }
+
+    /** Returns whether the words have its slot or what is brought. */
+    boolean namesPart(Own own, String words) {
+        String part = own.names(own.slots()) + "\n" + own.signUps.get(0).note();
+        return SharedCharacters.sharedWords(words, part) > 0;
     }
 
     private boolean isOn(Own own, LocalDate day) {

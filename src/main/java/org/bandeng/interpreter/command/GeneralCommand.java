@@ -188,6 +188,9 @@ public sealed interface GeneralCommand extends Command {
         /** Its comment if the day alone names nothing, because a ticket may be meant. */
         public static final String BY_NAME = "by-name";
 
+        /** Its comment if the title names nothing either, because a fault may be in a room of that name. */
+        public static final String BY_PART = "by-part";
+
         /** The command for words that may name a job that the sender has taken as a volunteer. */
         public static final String OWN_TASK = "volunteer-named";
 

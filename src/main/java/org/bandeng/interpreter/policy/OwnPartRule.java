@@ -52,7 +52,26 @@ record OwnPartRule(Turn turn, Situation situation, Clause said, Decision decisio
         Stream<Decision> place = Stream.concat(
                         Stream.of(offered(GeneralCommand.Feature.OWN_PLACE, evidence)), besideComment())
                 .filter(any -> fitsPlace());
-        return Stream.concat(task, place).toList();
+        return Stream.concat(task, givesReason() ? Stream.of(insteadOfReport()) : place)
+                .toList();
+    }
+
+    /** In 棉衣拉链坏了，就不拿去了 the fault is a reason for backing out, and names nothing that the office mends. */
+    private boolean givesReason() {
+        return decision.all(turn::startsReport)
+                && !fitsPlace()
+                && said.parts().size() > 1
+                && said.parts().stream().anyMatch(part -> new Assent(part).backsOut() && !part.statesFault())
+                && !said.hasAddress()
+                && !said.announcesMatter()
+                && said.today().isEmpty()
+                && said.category().filter(said::namesThing).isEmpty();
+    }
+
+    /** The words may be a report after all, so staff read them too. */
+    private Decision insteadOfReport() {
+        return named(GeneralCommand.Feature.OWN_PLACE, GeneralCommand.Feature.BY_PART)
+                .withLast(GeneralCommand.PassOn.BESIDE_NOTE);
     }
 
     /** After a report, 周六我去不成了 may mean the repairer's visit or that day's activity, so both get the words. */
@@ -124,8 +143,12 @@ record OwnPartRule(Turn turn, Situation situation, Clause said, Decision decisio
 
     /** One organizer may not look for hours, so words that may tell of harm go to all staff too. */
     private Decision offered(String feature, String evidence) {
-        Decision named = Decision.of(new GeneralCommand.Feature(
-                feature, GeneralCommand.Feature.Trigger.LEARNED, 0, said.text(), evidence, ""));
+        Decision named = named(feature, evidence);
         return turn.message().mayTellOfHarm() ? named.withLast(GeneralCommand.PassOn.BESIDE_NOTE) : named;
+    }
+
+    private Decision named(String feature, String evidence) {
+        return Decision.of(new GeneralCommand.Feature(
+                feature, GeneralCommand.Feature.Trigger.LEARNED, 0, said.text(), evidence, ""));
     }
 }

@@ -22,6 +22,14 @@ public final class CharacterVariants {
         return text.codePoints().mapToObj(CharacterVariants::regex).collect(Collectors.joining());
     }
 
+    /** Returns what must lead the regular expression of a text such as 2号楼, so that it does not find 12号楼. Bare digits are found anywhere. */
+    public static String startOfNumber(String text) {
+        if (text.matches("(?s)[0-9]+[\\p{IsHan}#].*")) {
+            return "(?<![0-9０-９])";
+        }
+        return text.matches("(?s)[一二三四五六七八九十].+") ? "(?<![二三四五六七八九十])" : "";
+    }
+
     private static String regex(int codePoint) {
         List<String> variants = of(codePoint);
         return variants.size() > 1
@@ -31,7 +39,8 @@ public final class CharacterVariants {
 
     /** Whether a text contains the search text in any variants and any letter case. */
     public static boolean contains(String text, String searched) {
-        return Pattern.compile(regex(searched), Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
+        return Pattern.compile(
+                        startOfNumber(searched) + regex(searched), Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
                 .matcher(text)
                 .find();
     }

@@ -34,11 +34,12 @@ public final class SearchText {
 
     /** Returns a regular expression for the text in simplified or traditional characters. It allows the separators of number plates and telephone numbers anywhere. */
     static String regex(String text) {
-        return text.replaceAll("(?<=.)[-·.\\s]", "")
-                .codePoints()
-                .mapToObj(Character::toString)
-                .map(SearchText::variants)
-                .collect(Collectors.joining("[-·. ]?"));
+        return CharacterVariants.startOfNumber(text)
+                + text.replaceAll("(?<=.)[-·.\\s]", "")
+                        .codePoints()
+                        .mapToObj(Character::toString)
+                        .map(SearchText::variants)
+                        .collect(Collectors.joining("[-·. ]?"));
     }
 
     /**

@@ -51,7 +51,9 @@ record ResidentList(Households households, PlaceDirectory directory) {
         String phone = PhoneNumber.normalize(words);
         Set<SearchKey> plates = SearchKey.platesIn(words);
         Optional<FlatPattern> flat = FlatPattern.of(words);
-        Predicate<String> matches = Pattern.compile(CharacterVariants.regex(words), Pattern.CASE_INSENSITIVE)
+        Predicate<String> matches = Pattern.compile(
+                        CharacterVariants.startOfNumber(words) + CharacterVariants.regex(words),
+                        Pattern.CASE_INSENSITIVE)
                 .asPredicate()
                 .or(text -> flat.filter(wanted -> wanted.isIn(text)).isPresent());
         return words.isEmpty()

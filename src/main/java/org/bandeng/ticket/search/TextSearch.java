@@ -33,6 +33,7 @@ record TextSearch(List<Word> words, List<ResidentId> reporters, List<StaffId> as
             return FlatPattern.of(text)
                             .map(flat -> flat.regex() + "|(?<![0-9])")
                             .orElse("")
+                    + CharacterVariants.startOfNumber(text)
                     + CharacterVariants.regex(text);
         }
     }

@@ -2,6 +2,103 @@
 # A story's keys are its steps, in order; docs/reference/data-formats.md lists them. Stories may stand in any order.
 # The README's tour needs 赵师傅 without open jobs, and no lighting report or outage in building 3.
 stories:
+  # The month before, with which the figures compare.
+  - ago: 262h
+    from: 甄阿姨
+    home: 4号楼2单元 502
+    says: 4号楼2单元五楼的楼道灯不亮了
+    accept: 赵师傅
+    fixed: 换了灯泡
+    rates: 5
+
+  - ago: 251h
+    from: 靳先生
+    home: 7号楼2单元 301
+    says: 7号楼2单元的单元门关不上
+    accept: 钱师傅
+    fixed: 调了闭门器
+    rates: 4
+
+  - ago: 240h
+    from: 柴女士
+    home: 9号楼2单元 402
+    says: 9号楼楼下的健身器材扶手松了
+    accept: 赵师傅
+    fixed: 螺丝都拧紧了
+    rates: 5
+
+  - ago: 229h
+    from: 霍大爷
+    home: 1号楼1单元 102
+    says: 1号楼1单元门口的地砖翘起来了
+    accept: 赵师傅
+    fixed: 重新铺好了
+    rates: 3
+
+  - ago: 218h
+    from: 翟女士
+    home: 8号楼1单元 601
+    says: 8号楼1单元电梯里的风扇不转了
+    accept: 钱师傅
+    fixed: 维保换了风扇
+    rates: 4
+
+  - ago: 207h
+    from: 隋先生
+    home: 10号楼2单元 202
+    says: 10号楼2单元二楼的声控灯一直亮着不灭
+    accept: 赵师傅
+    fixed: 换了声控开关
+    rates: 5
+
+  - ago: 196h
+    from: 卞阿姨
+    home: 11号楼1单元 401
+    says: 11号楼楼下的树枝挡住窗户了，请修剪一下
+    accept: 钱师傅
+    fixed: 修剪好了
+    rates: 3
+
+  - ago: 188h
+    from: 窦先生
+    home: 5号楼2单元 701
+    says: 5号楼2单元门禁刷卡没反应
+    accept: 钱师傅
+    fixed: 换了读卡器
+    rates: 4
+
+  - ago: 180h
+    from: 岳女士
+    home: 12号楼1单元 501
+    says: 12号楼楼下的长椅木板断了一根
+    accept: 赵师傅
+    fixed: 换了木板
+    rates: 5
+
+  - ago: 173h
+    from: 晏大爷
+    home: 6号楼3单元 201
+    says: 6号楼3单元一楼的楼道灯一闪一闪的
+    accept: 赵师傅
+    fixed: 换了灯头
+    rates: 4
+
+  - ago: 167h
+    from: 祁女士
+    home: 2号楼1单元 401
+    says: 2号楼1单元的楼梯扶手松动了
+    accept: 钱师傅
+    fixed: 加固好了
+    rates: 5
+
+  - ago: 161h
+    from: 辛先生
+    home: 4号楼3单元 601
+    says: 4号楼3单元电梯关门特别慢
+    accept: 钱师傅
+    fixed: 维保调了门机
+    rates: 3
+
   - ago: 146h
     from: 王阿姨
     home: 1号楼2单元 301
@@ -17,6 +114,7 @@ stories:
     accept: 赵师傅
     fixed: 维保换了8楼的按钮
     rates: 5
+    volunteer: 退休电工，会修小家电
 
   - ago: 144h31m
     from: 张大爷
@@ -774,3 +872,20 @@ stories:
     accept: 钱师傅
     fixed: We have greased the guide rails.
     rates: [5]
+
+  - ago: 11h
+    from: 邬先生
+    home: 9号楼3单元 302
+    says: 9号楼3单元门口的台阶裂了一块
+
+  - just: 25m
+    from: 米阿姨
+    home: 5号楼3单元 201
+    says: [转人工, 有件事想当面跟你们说说]
+
+  - ago: 14h
+    activity: [周末便民服务日, 中心广场, 免费磨刀、量血压、修小家电。]
+    sign-ups: 9
+
+  - just: 1m
+    visit: [佟奶奶, 幸福里2号楼1单元101, 刘建国, 独居，耳背，敲门请多等一会儿, 本人当面同意]

@@ -69,7 +69,7 @@ class CommunitySteps {
                         new Outage.Terms(Utility.WATER, places, now, now.plus(PLANNED_OUTAGE), step.text()),
                         playback.admin))
                 .map(Outage::id)
-                .delayUntil(cleanup::addSampleOutage);
+                .delayUntil(cleanup::addSampleActivity);
     }
 
     /** A topic is deleted with the resident who proposed it. */

@@ -53,7 +53,7 @@ final class Playback {
         LocalDateTime due;
 
         @Nullable Ticket ticket;
-        /** The id of its topic or outage. */
+        /** The id of its topic, outage or activity. */
         long subject;
 
         private int played;

@@ -28,6 +28,7 @@ class SamplePlayer {
     private final ChatSteps chat;
     private final TicketSteps tickets;
     private final CommunitySteps community;
+    private final NeighbourSteps neighbours;
     private final StaffRepository staff;
     private final RoutingRules rules;
     private final SlaJobs deadlines;
@@ -83,6 +84,7 @@ class SamplePlayer {
             case SAYS, RATES -> chat.say(playback, cursor);
             case REPLY -> chat.reply(playback, cursor);
             case OUTAGE, RESTORED, TOPIC, POLL, VOTES, DECIDE -> community.play(playback, cursor);
+            case ACTIVITY, SIGN_UPS, VOLUNTEER, VISIT -> neighbours.play(playback, cursor);
             // The office may have changed a script, so that a story takes another course.
             default ->
                 tickets.play(playback, cursor)

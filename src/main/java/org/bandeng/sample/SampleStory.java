@@ -12,7 +12,7 @@ import org.bandeng.yaml.YamlMap;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * One entry of {@code sample/month.yaml}: what happens to one report, topic or outage.
+ * One entry of {@code sample/month.yaml}: what happens to one report, topic, outage, activity or visit.
  *
  * @param ago how long before now it begins
  * @param recent whether that is elapsed time; otherwise it is working time
@@ -45,6 +45,10 @@ record SampleStory(int line, Duration ago, boolean recent, String resident, Stri
         POLL(30),
         VOTES(120),
         DECIDE(900),
+        ACTIVITY(0),
+        SIGN_UPS(90),
+        VOLUNTEER(5),
+        VISIT(0),
         WAIT(0);
 
         private final int usualMinutes;

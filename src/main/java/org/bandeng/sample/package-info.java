@@ -2,6 +2,7 @@
 @ApplicationModule(
         allowedDependencies = {
             "account",
+            "activity",
             "api :: webhook",
             "community",
             "community :: settings",
@@ -20,7 +21,9 @@
             "setup",
             "ticket",
             "ticket :: routing",
+            "ticket :: volunteer",
             "topic",
+            "visit",
             "wechat",
             "wechat :: wecom",
             "yaml"

@@ -39,8 +39,13 @@ public class SandboxCleanup implements SmartInitializingSingleton {
     /** The openids of the sample month's people begin with this. */
     public static final String SAMPLE_OPEN_ID = SandboxDataRepository.SIMULATED + "SampleMonth";
 
-    private static final Map<String, String> NO_SAMPLE =
-            Map.of(OfficeSettings.SAMPLE_MONTH, "", SandboxDataRepository.SAMPLE_OUTAGES, "");
+    private static final Map<String, String> NO_SAMPLE = Map.of(
+            OfficeSettings.SAMPLE_MONTH,
+            "",
+            SandboxDataRepository.SAMPLE_ACTIVITIES,
+            "",
+            SandboxDataRepository.SAMPLE_VISITS,
+            "");
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(1);
 
     /** These tables only describe a place or a person. A row of any other is a record that needs them. */
@@ -113,9 +118,17 @@ public class SandboxCleanup implements SmartInitializingSingleton {
                 .then();
     }
 
-    /** Notes that an outage belongs to the sample month, so that it goes with it. */
-    public Mono<Void> addSampleOutage(long id) {
-        String name = SandboxDataRepository.SAMPLE_OUTAGES;
+    /** Notes that an outage or another activity belongs to the sample month, so that it goes with it. */
+    public Mono<Void> addSampleActivity(long id) {
+        return addSample(SandboxDataRepository.SAMPLE_ACTIVITIES, id);
+    }
+
+    /** The same for somebody who is visited. */
+    public Mono<Void> addSampleVisit(long recipient) {
+        return addSample(SandboxDataRepository.SAMPLE_VISITS, recipient);
+    }
+
+    private Mono<Void> addSample(String name, long id) {
         return settings.save(Map.of(name, settings.get(name) + " " + id));
     }
 
@@ -128,15 +141,17 @@ public class SandboxCleanup implements SmartInitializingSingleton {
                         .collectList()
                         .delayUntil(files -> settings.save(
                                 NO_SAMPLE,
-                                deleteTopicsAndOutages(sample).then(rows.delete("resident", sample.simulated())))))
+                                deleteCommunityLife(sample).then(rows.delete("resident", sample.simulated())))))
                 .doOnNext(files -> areaRoles.invalidateCache())
                 .flatMapIterable(files -> files)
                 .concatMap(media::delete)
                 .then();
     }
 
-    private Mono<Void> deleteTopicsAndOutages(SandboxData data) {
-        return rows.delete("topic", data.proposals()).then(rows.delete("activity", leftovers.sampleOutages()));
+    private Mono<Void> deleteCommunityLife(SandboxData data) {
+        return rows.delete("topic", data.proposals())
+                .then(rows.delete("activity", leftovers.sampleIds(SandboxDataRepository.SAMPLE_ACTIVITIES)))
+                .then(rows.delete("visit_recipient", leftovers.sampleIds(SandboxDataRepository.SAMPLE_VISITS)));
     }
 
     private static ValidationException entangled(DataIntegrityViolationException cause) {
@@ -145,7 +160,7 @@ public class SandboxCleanup implements SmartInitializingSingleton {
     }
 
     private Mono<Void> deleteResidents(SandboxData data, Choice choice) {
-        return deleteTopicsAndOutages(data)
+        return deleteCommunityLife(data)
                 .thenMany(Flux.fromIterable(data.entered().entrySet()))
                 // An invitation that waits for the morning must not reach the first real residents.
                 .filter(table -> choice.entered || table.getKey().equals("broadcast"))

@@ -24,8 +24,11 @@ public class SandboxDataRepository {
     /** The openids of the simulated phones begin with this. */
     static final String SIMULATED = "oSandbox";
 
-    /** The setting that lists the ids of the sample month's outages. */
-    static final String SAMPLE_OUTAGES = "setup.sample-outages";
+    /** The setting that lists the ids of the sample month's activities, to which outages belong. */
+    static final String SAMPLE_ACTIVITIES = "setup.sample-outages";
+
+    /** The setting that lists the ids of those whom the sample month visits. */
+    static final String SAMPLE_VISITS = "setup.sample-visits";
 
     private static final String REAL_RESIDENTS =
             "select id from resident where (followed or account <> '') and not starts_with(open_id, '" + SIMULATED
@@ -61,9 +64,9 @@ public class SandboxDataRepository {
         return residents(SandboxCleanup.SAMPLE_OPEN_ID).flatMap(sample -> find(sample, SandboxData.Demo.NONE));
     }
 
-    /** Returns the sample month's outages, which belong to no resident. */
-    List<Long> sampleOutages() {
-        return Stream.of(settings.get(SAMPLE_OUTAGES).split(" "))
+    /** Returns the ids that a setting lists. These rows of the sample month belong to no resident. */
+    List<Long> sampleIds(String setting) {
+        return Stream.of(settings.get(setting).split(" "))
                 .filter(id -> !id.isEmpty())
                 .map(Long::valueOf)
                 .toList();
@@ -95,7 +98,8 @@ public class SandboxDataRepository {
                                 : found.getT4()
                                         - found.getT1()
                                         - found.getT2().size()
-                                        - sampleOutages().size(),
+                                        - sampleIds(SAMPLE_ACTIVITIES).size()
+                                        - sampleIds(SAMPLE_VISITS).size(),
                         demo));
     }
 

@@ -154,7 +154,16 @@ class SampleMonthIT {
                 .block();
 
         assertThat(data.enteredCount()).isZero();
-        assertThat(List.of("ticket", "resident", "message", "media", "topic", "poll", "activity", "place"))
+        assertThat(List.of(
+                        "ticket",
+                        "resident",
+                        "message",
+                        "media",
+                        "topic",
+                        "poll",
+                        "activity",
+                        "visit_recipient",
+                        "place"))
                 .allSatisfy(table -> assertThat(program.rows("select id from " + table))
                         .as(table)
                         .isEmpty());

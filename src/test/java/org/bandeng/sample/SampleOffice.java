@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestProgram;
@@ -54,20 +55,28 @@ final class SampleOffice {
         assertThat(column("select name from ticket join resident r on r.id = resident_id where name <> ''"))
                 .containsExactlyInAnyOrderElementsOf(residentsWho(SampleStory.Action.SAYS, stories).stream()
                         .distinct()
+                        .filter(name -> !name.equals("米阿姨"))
                         .toList());
         assertThat(column("select name from survey join resident r on r.id = resident_id where score is not null"))
                 .containsExactlyInAnyOrderElementsOf(residentsWho(SampleStory.Action.RATES, stories));
         assertThat(column("select distinct status from ticket")).hasSize(TicketStatus.values().length);
         assertThat(column(
                         "select words from ticket where open and (urgent or late_since is not null or due_at < now())"))
-                .isEmpty();
+                .containsExactly("9号楼3单元门口的台阶裂了一块");
         assertThat(
                         column(
                                 "select name from resident where with_staff_since is not null or id in (select resident_id from home_visit_task where done_at is null)"))
-                .isEmpty();
+                .containsExactly("米阿姨");
         assertThat(column("select status || ' ' || p.closed from topic t join poll p on topic_id = t.id"))
                 .containsExactlyInAnyOrder("decided true", "open false");
-        assertThat(column("select status from activity")).containsExactly("done");
+        assertThat(column("select status from activity")).containsExactlyInAnyOrder("done", "open");
+        assertThat(page("/inbox/volunteers").text()).contains("退休电工");
+        assertThat(page("/inbox/visits").text()).contains("佟奶奶");
+        assertThat(
+                        program.value(
+                                "select count(*) from survey s join ticket t on t.id = ticket_id where score is not null and opened_at between now() - interval '60 days' and now() - interval '30 days'"))
+                .asInstanceOf(InstanceOfAssertFactories.LONG)
+                .isGreaterThanOrEqualTo(10);
         assertThat(program.value("select min(at) < now() - interval '25 days' and max(at) <= now() from ticket_event"))
                 .isEqualTo(true);
         assertThat(Integer.parseInt(

@@ -45,6 +45,8 @@ public final class Browser implements AutoCloseable {
             const hasSize = element => element.offsetWidth * element.offsetHeight !== 0 || [...element.children].some(hasSize);
             const isVisible = element => element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
             const isShown = element => element.matches('option') ? isShown(element.closest('select')) : isVisible(element) && hasSize(element);
+            const needsHover = element => element.checkVisibility() && getComputedStyle(element).visibility === 'hidden';
+            const visibleAround = element => needsHover(element) ? visibleAround(element.parentElement) : element;
             const countFetchesOfThisTask = () => {
                 const plain = window.fetch;
                 window.fetch = (...request) => {
@@ -68,6 +70,10 @@ public final class Browser implements AutoCloseable {
             const clickUnlessCovered = element => {
                 if (!element) { return false; }
                 element.scrollIntoView({ block: 'center', behavior: 'instant' });
+                if (needsHover(element)) {
+                    window.toHover = visibleAround(element);
+                    return false;
+                }
                 const box = element.getBoundingClientRect();
                 const top = document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
                 if (!top || !(element.contains(top) || top.contains(element)) || element.disabled) { return false; }
@@ -184,9 +190,15 @@ public final class Browser implements AutoCloseable {
                 .until(any -> driver.executeScript(HELPERS + script, argument));
     }
 
-    /** Runs the script until it has clicked, and then waits for the next page, or for the answer to htmx or fetch. */
+    /** Runs the script until it has clicked, with the mouse on what shows only on hover. Then waits for the next page, or for the answer to htmx or fetch. */
     private void awaitClick(String script, String argument) {
-        awaitScript(script, argument);
+        waiting().withMessage(argument).ignoring(WebDriverException.class).until(any -> {
+            if (driver.executeScript("const wanted = window.toHover; window.toHover = null; return wanted")
+                    instanceof WebElement wanted) {
+                new Actions(driver).moveToElement(wanted).perform();
+            }
+            return driver.executeScript(HELPERS + script, argument);
+        });
         Object page = awaitScript(
                 "return !window.leaving && !window.fetching && document.readyState === 'complete' && !all('.htmx-request, .htmx-swapping, .htmx-settling').length"
                         + " && document.documentElement.textContent",
@@ -197,6 +209,11 @@ public final class Browser implements AutoCloseable {
     /** Waits until the element is there, and clicks it; again if the page replaced it meanwhile. */
     public void click(String css) {
         awaitClick("return clickUnlessCovered(all(arguments[0])[0])", css);
+    }
+
+    /** Moves the mouse onto an element. */
+    public void hover(String css) {
+        new Actions(driver).moveToElement(find(css)).perform();
     }
 
     /** Types into the field; again if the page replaced it meanwhile. */
@@ -216,7 +233,8 @@ public final class Browser implements AutoCloseable {
     public void press(String caption) {
         awaitClick("""
                 const hasCaption = button => button.textContent.replace(/[ \\t\\r\\n]+/g, ' ').trim() === arguments[0];
-                return clickUnlessCovered(all('button, summary').filter(hasCaption).findLast(isShown));""", caption);
+                const buttons = all('button, summary').filter(hasCaption);
+                return clickUnlessCovered(buttons.findLast(isShown) ?? buttons.findLast(needsHover));""", caption);
     }
 
     /** Presses the button in the innermost row that has these words. */

@@ -46,11 +46,11 @@ class MessageKeysTest {
                 .isEmpty();
     }
 
-    /** Three groups translate Chinese words that come from the scripts or the code. */
+    /** Four groups translate Chinese words that come from the scripts, the database or the code. */
     @Test
     void everyEnglishKeyHasChinese() {
         assertThat(missing(english, chinese))
-                .filteredOn(key -> !key.matches("(category|simulator\\.word|understood\\.verb)\\..*"))
+                .filteredOn(key -> !key.matches("(category|canned|simulator\\.word|understood\\.verb)\\..*"))
                 .as("keys without a Chinese text")
                 .isEmpty();
     }

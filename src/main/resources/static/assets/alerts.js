@@ -18,24 +18,25 @@ function sound(emergency) {
   }));
 }
 
-const linkOf = emergency => one(emergency ? '#alert-emergency' : '#alert-waiting');
+const kindOf = ({ emergency, passedOn }) => emergency ? 'emergency' : passedOn ? 'passed-on' : 'waiting';
+const linkOf = kind => one(`#alert-${kind}`);
 const mayAsk = () => window.Notification?.permission === 'default' && !localStorage.getItem('notifications-asked');
 
 function show() {
   document.title = (alerts.length ? `(${alerts.length}) ` : '') + document.title.replace(/^\(\d+\) /, '');
-  for (const emergency of [true, false]) {
-    const some = alerts.filter(each => each.emergency === emergency);
-    const link = linkOf(emergency);
+  for (const kind of ['emergency', 'waiting', 'passed-on']) {
+    const some = alerts.filter(each => kindOf(each) === kind);
+    const link = linkOf(kind);
     const text = link.dataset.words.replace('#', some.length);
     if (link.textContent !== text) { link.textContent = text; }
-    Object.assign(link, { hidden: !some.length, href: some.pop()?.path ?? '/inbox' });
+    Object.assign(link, { hidden: !some.length, href: kind === 'passed-on' ? '/inbox?view=passed-on' : some.pop()?.path ?? '/inbox' });
   }
   one('#alert-enable').hidden = !mayAsk() && audio?.state !== 'suspended';
 }
 
 function notify(alert) {
   if (window.Notification?.permission !== 'granted' || /Android/.test(navigator.userAgent)) { return; }
-  const link = linkOf(alert.emergency);
+  const link = linkOf(kindOf(alert));
   new Notification(link.textContent, { body: alert.subject, tag: alert.id, requireInteraction: alert.emergency }).onclick = () => { focus(); link.click(); };
 }
 

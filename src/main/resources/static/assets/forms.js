@@ -106,3 +106,9 @@ function restore(form, values) {
     }
   }
 }
+
+// The page of answers has several forms, and sending one leaves the page. The browser asks first if another holds unsaved words.
+const unsaved = new Set();
+on('input', '.settings-faq form[method=post]', form => unsaved.add(form));
+on('submit', '.settings-faq form', form => unsaved.delete(form));
+addEventListener('beforeunload', event => { if (unsaved.size) { event.preventDefault(); } });

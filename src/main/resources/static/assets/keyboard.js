@@ -1,7 +1,7 @@
 // Shortcuts, and the palette of Ctrl K.
 import { all, on, one, parse, request, suggest } from './dom.js';
 import { write } from './composer.js';
-import { detailReady, neighbour, openDetail, showPane, unfold } from './workbench.js';
+import { detailReady, isBusy, neighbour, nextOpen, openDetail, showPane, unfold } from './workbench.js';
 
 function move(step) {
   const link = neighbour(step);
@@ -32,7 +32,7 @@ function offer(field) {
     const found = all('.entry', parse(await (await request(`/inbox/rows?${new URLSearchParams({ text })}`)).text())).map(row => {
       const path = one('.entry-title', row).getAttribute('href');
       one('.visually-hidden', row)?.remove();
-      return choice(`${one('.entry-facts', row).textContent} · ${one('.entry-title', row).textContent}`, () => one('#detail') ? openDetail(path) : location.assign(path));
+      return choice(`${one('.entry-facts', row).textContent} · ${one('.entry-title', row).textContent} ${one('.entry-place', row)?.textContent ?? ''}`, () => one('#detail') ? openDetail(path) : location.assign(path));
     });
     if (found.length && one('#palette').open && field.value.trim() === text) { suggest(field, [...commands, ...found]); }
   }, 200);
@@ -44,16 +44,34 @@ on('click', '#palette', (dialog, event) => { if (event.target === dialog) { dial
 const inDetail = action => () => detailReady().then(action);
 
 function pick() {
-  const row = document.activeElement.closest('.entry') ?? neighbour(0)?.parentElement;
+  const row = document.activeElement.closest('.entry') ?? neighbour(0)?.closest('.entry');
   if (row) { one('[form=bulk]', row)?.click(); }
 }
 
+function inBulk(command) {
+  const bulk = one('#bulk');
+  bulk.elements.command.value = command;
+  bulk.elements.command.dispatchEvent(new Event('change', { bubbles: true }));
+  if (bulk.elements.command.value === 'resolve') { bulk.elements.words.focus(); } else { bulk.requestSubmit(); }
+}
+
+/** Ends what keeps the open row in the queue, unless that is work. A key must not record that somebody was told, so that button only gets the focus. */
+function done() {
+  if (one('#bulk:not([hidden])')) { return inBulk('done'); }
+  const form = one('#hand-back:not([data-colleague])') ?? one('#done-form');
+  const asks = one('.home-visit button, #call-back-form input:not([type])');
+  if (form) { one('button', form).click(); } else if (asks) { asks.focus(); } else if (one('#panel')) { nextOpen()?.click(); }
+}
+
 function resolve() {
-  const bulk = one('#bulk:not([hidden])')?.elements;
-  if (!bulk) { unfold('more-resolve'); return; }
-  bulk.command.value = 'resolve';
-  bulk.command.dispatchEvent(new Event('change', { bubbles: true }));
-  bulk.words.focus();
+  if (one('#bulk:not([hidden])')) { inBulk('resolve'); } else if (one('#more-resolve')) { unfold('more-resolve'); } else { done(); }
+}
+
+/** A key that is held, or pressed before its row shows, must not end a conversation that nobody has read. */
+function finish(event, action) {
+  if (event.repeat || !one('#detail')) { return; }
+  const early = isBusy();
+  detailReady().then(() => { if (!early || action === resolve && one('#more-resolve') || one('#bulk:not([hidden])')) { action(); } });
 }
 
 const KEYS = {
@@ -64,7 +82,8 @@ const KEYS = {
   n: inDetail(() => write('note')),
   a: inDetail(() => unfold('accept-form')),
   d: inDetail(() => unfold('more-dispatch')),
-  e: inDetail(resolve),
+  e: event => finish(event, resolve),
+  s: event => finish(event, done),
   x: pick,
   c: () => one('.queue-search [href="/inbox/report"]')?.click(),
   b: () => { if (one('#detail')) { showPane('queue'); neighbour(0)?.focus(); } },
@@ -81,7 +100,7 @@ on('keydown', 'body', (body, event) => {
     field?.blur();
   } else if (!field && !modified && !event.altKey && !one('dialog[open]') && KEYS[event.key] && (localStorage.getItem('keys') !== 'off' || event.key === '?')) {
     event.preventDefault();
-    KEYS[event.key]();
+    KEYS[event.key](event);
   } else if (!field && !modified && !event.altKey && /^\d$/.test(event.key) && localStorage.getItem('keys') !== 'off') {
     // A number or an address is typed straight into the search.
     one('#search')?.select();

@@ -18,6 +18,7 @@ function morph(target, content) {
 let query = one('#views')?.dataset.query ?? sessionStorage.getItem('queue') ?? '';
 let queueRequest = 0;
 const picked = new Set();
+const keyOf = box => `${box.name} ${box.value}`;
 
 async function loadQueue(wanted = query) {
   query = wanted;
@@ -37,12 +38,14 @@ function markRows() {
   all('.entry-title').forEach(link => { link.ariaCurrent = link.pathname === shown ? 'true' : null; });
   const bulk = one('#bulk');
   if (!bulk) { return; }
-  const count = all('[form=bulk]').filter(box => (box.checked = picked.has(box.value))).length;
+  const count = all('[form=bulk]').filter(box => (box.checked = picked.has(keyOf(box)))).length;
+  // Of conversations, all that can be said at once is that they are done.
+  if (count && !one('[form=bulk][name=number]:checked') && bulk.elements.command.value !== 'discard') { bulk.elements.command.value = 'done'; }
   const command = bulk.elements.command.value;
   bulk.hidden = count === 0;
   one('[data-picked]').textContent = count;
   bulk.elements.words.placeholder = bulk.elements.words.dataset[command] ?? bulk.elements.words.dataset.usual;
-  for (const [name, needed] of Object.entries({ assignee: command === 'dispatch', priority: command === 'prioritize', words: command !== 'prioritize' && command !== 'merge' })) {
+  for (const [name, needed] of Object.entries({ assignee: command === 'dispatch', priority: command === 'prioritize', words: ['dispatch', 'resolve', 'note', 'tag'].includes(command) })) {
     Object.assign(bulk.elements[name], { hidden: !needed, required: needed });
   }
 }
@@ -54,12 +57,12 @@ export function neighbour(step) {
   return links[at < 0 ? 0 : at + step];
 }
 
-/** The next ticket that can be resolved, from the top again after the last row; else any other row. */
-function nextOpen() {
+/** The next row that can be finished, from the top again after the last row; else any other row. */
+export function nextOpen() {
   const links = all('.entry-title');
   const at = links.findIndex(link => link.pathname === location.pathname);
   const others = [...links.slice(at + 1), ...links.slice(0, Math.max(at, 0))];
-  return others.find(link => one('.entry-actions', link.parentElement)) ?? others[0];
+  return others.find(link => one('.entry-actions', link.closest('.entry'))) ?? others[0];
 }
 
 // A busy district changes all the time, so the queue loads once a second at most. No row moves under a pointer that aims at it.
@@ -148,6 +151,9 @@ let opening = Promise.resolve();
 /** Resolves when the pane shows what was asked for last. A key that comes sooner is not meant for the ticket that is leaving. */
 export const detailReady = () => sending.then(() => opening);
 
+/** Whether a form is on its way, or the pane is about to show something else. */
+export const isBusy = () => detail.inert || all('form').some(form => form.sending);
+
 export function openDetail(address) {
   opening = loadDetail(address);
 }
@@ -167,7 +173,7 @@ async function loadDetail(address) {
       const page = parse(await (await request(url.pathname)).text());
       if (own !== detailRequest) { return; }
       replaceDetail(page, url.pathname);
-      one('.entry-title[aria-current]')?.parentElement.classList.remove('is-unread');
+      one('.entry-title[aria-current]')?.closest('.entry').classList.remove('is-unread');
     }
   } catch {
     if (own !== detailRequest) { return; }
@@ -194,8 +200,10 @@ async function submit(form, button) {
   if (!one('#detail', page)) { location.href = response.url; return; }
   if (!inDetail) { button?.blur(); }
   loadQueue();
-  if (own !== detailRequest || problem && inDetail && path !== shown) {
-    if (problem) { toast(problem.textContent); }
+  // A row that is done only leaves the queue.
+  const rowDone = !problem && button?.dataset.done;
+  if (own !== detailRequest || rowDone || problem && inDetail && path !== shown) {
+    if (problem || rowDone) { toast(problem?.textContent ?? rowDone); }
     return;
   }
   const focused = document.activeElement;
@@ -273,12 +281,12 @@ if (detail) {
     if (event.key === 'Enter') { search(field, event); } else { one('.entry-title')?.focus(); }
   });
   on('change', '[form=bulk], #bulk-command', field => {
-    if (field.checked) { picked.add(field.value); } else { picked.delete(field.value); }
+    if (field.checked) { picked.add(keyOf(field)); } else { picked.delete(keyOf(field)); }
     markRows();
   });
   on('click', '[data-pick]', button => {
     picked.clear();
-    if (button.dataset.pick === 'all') { all('[form=bulk]').forEach(box => picked.add(box.value)); }
+    if (button.dataset.pick === 'all') { all('[form=bulk]').forEach(box => picked.add(keyOf(box))); }
     markRows();
   });
   on('pointermove', '.entry', () => { notBefore = Date.now() + 700; });

@@ -154,6 +154,7 @@ class BrowserTourIT {
             window.photograph("staff-desktop");
             window.press("添加员工");
             window.awaitWords("main", "已添加");
+            window.click("#user-menu summary");
             window.press("退出");
             window.awaitWords("main", "已退出");
 

@@ -49,7 +49,8 @@ class OfficialAccountTourIT {
                     TestResident.numberIn(phone.awaitWords("#chat", "登记好了")).toString();
 
             desk.go(program.address() + "/inbox/tickets/" + number);
-            desk.awaitWords(".reach-now", "能直接送到");
+            desk.find("#reply");
+            assertThat(desk.script("return reach.textContent")).asString().contains("能直接送到");
             desk.press("接单");
             phone.awaitWords("#chat", "已接单");
             desk.awaitWords("#panel", "已接单");
@@ -106,6 +107,7 @@ class OfficialAccountTourIT {
             phone.awaitWords("#chat", "【服务通知】");
             phone.photograph("phone-template");
             desk.awaitWords(".reach-now", "48 小时");
+            desk.script("document.querySelectorAll('.broadcasts').forEach(notices => { notices.open = true; })");
             desk.press("模板消息");
             desk.awaitWords("#thread", "45015");
             desk.photograph("ticket-attempts-desktop");

@@ -33,7 +33,7 @@ class ReadmeTourIT {
             "--bandeng.admin.initial-password=",
             "--bandeng.dialogs.path=" + ShippedDialogs.copyInto(TestEnvironment.temporary()));
     private final Browser phone = Browser.open(Browser.DESKTOP);
-    private final Browser desk = Browser.open(new Dimension(1500, 940));
+    private final Browser desk = Browser.open(new Dimension(1366, 768));
 
     /** What the test has typed and pressed, in order. */
     private final List<String> followed = new ArrayList<>();
@@ -59,8 +59,13 @@ class ReadmeTourIT {
         phone.photograph("readme-phone-en");
 
         loadTheSample("Log in", "Load a sample month");
+        assertReadableAtAGlance(
+                program.value("select number from ticket where words like 'The light%'")
+                        .toString(),
+                "glance-en");
         desk.follow(told("The kitchen tap is dripping"));
         desk.awaitWords("#writes-english", "Writes English");
+        desk.script("rows.scrollTop = 0");
         desk.photograph("readme-inbox-en");
         desk.resize(Browser.PHONE).photograph("readme-inbox-en-phone");
         desk.resize(Browser.DESKTOP);
@@ -89,14 +94,58 @@ class ReadmeTourIT {
         tap("非常满意", "5 分");
 
         loadTheSample("登录", "载入一个月的示例");
+        assertReadableAtAGlance(number, "glance-zh");
         desk.follow("电梯按钮不灵，要按好几下");
         desk.awaitWords("#thread", "电梯维保");
+        desk.script("rows.scrollTop = 0");
         desk.photograph("readme-inbox-zh");
+        desk.resize(Browser.PHONE);
+        for (String pane : List.of("conversation", "panel", "queue")) {
+            desk.click("[data-set-pane=" + pane + "]");
+            desk.photograph("readme-phone-" + pane);
+        }
+        desk.resize(Browser.DESKTOP);
         browse("议事", "数字", "给街道的月报");
         desk.awaitWords("body", "虚构示例");
         vote("邻居", "我住3号楼2单元302", "投票", "1");
 
         assertThat(quotedIn("README.zh-CN.md", "## 五分钟走一圈")).isEqualTo(followed);
+    }
+
+    /** Opens the tour's own ticket beside the sample's queue, on a small laptop. */
+    private void assertReadableAtAGlance(String ticket, String picture) {
+        desk.go(program.address() + "/inbox/tickets/" + ticket).find(".entry");
+        desk.find("#alert-waiting");
+        desk.photograph(picture);
+        String inView = """
+                const inView = (css, pane) => [...document.querySelectorAll(css)].filter(each => {
+                  const box = each.getBoundingClientRect();
+                  const frame = document.querySelector(pane).getBoundingClientRect();
+                  return each.checkVisibility({ visibilityProperty: true }) && box.height > 1 && box.top >= frame.top && box.bottom <= frame.bottom;
+                });
+                """;
+        String controls = inView
+                + "return inView('a, button, summary, input, select, textarea', 'body').map(each => each.textContent.trim() || each.name)";
+
+        assertThat((long) desk.script(inView + "return inView('.entry', '#rows').length"))
+                .isGreaterThanOrEqualTo(8);
+        assertThat((List<?>) desk.script(controls)).hasSizeLessThanOrEqualTo(50);
+        assertThat((long) desk.script(inView + "return inView('#panel .btn-primary', 'body').length"))
+                .isLessThanOrEqualTo(1);
+        assertThat(
+                        desk.script(
+                                inView
+                                        + "return inView('.said-resident', '#thread').includes([...document.querySelectorAll('.said-resident')].pop())"))
+                .isEqualTo(true);
+        assertThat(desk.find(".banners").getRect().height).isLessThan(32);
+
+        desk.go(program.address() + "/inbox").click("[data-reason=LATE] a");
+        desk.find("#panel .btn-primary");
+        assertThat((List<?>) desk.script(controls)).hasSizeLessThanOrEqualTo(50);
+        desk.hover("[data-reason=LATE]");
+        desk.find("[data-reason=LATE] .entry-actions");
+        desk.photograph(picture + "-late");
+        desk.hover(".top-brand");
     }
 
     private void vote(String neighbour, String home, String polls, String option) {
@@ -116,6 +165,8 @@ class ReadmeTourIT {
         desk.fill("#username", told("admin"));
         desk.fill("#password", Files.readString(data.resolve("first-password")));
         desk.press(logIn);
+        assertThat(desk.find("#sample-offer button").getRect().x).isBetween(683, 1000);
+        desk.photograph("empty-inbox");
         desk.press(told(load));
         desk.find("progress");
         await().atMost(Duration.ofMinutes(3)).until(() -> !desk.address().contains("/sample"));

@@ -80,7 +80,9 @@ class SandboxTourIT {
         desk.fill("#username", "admin");
         desk.fill("#password", Files.readString(data.resolve("first-password")));
         desk.press("登录");
+        desk.click("#sandbox summary");
         desk.find("#sandbox a[href='/inbox/setup']");
+        desk.click("#sandbox summary");
         desk.click("li[data-ticket='%s'] a".formatted(number));
         desk.press("接单");
         phone.awaitWords("#chat", "已接单");

@@ -70,6 +70,8 @@ public class AuditLog {
         CORRECTION,
         /** A contact card was saved; the subject is the resident id. The detail names the changed fields, not their values. */
         CONTACT,
+        /** A conversation was taken out of the queue, which may leave no message; the subject is the resident id. */
+        DONE,
         /** A resident was erased on request; the subject is the resident id. */
         ERASURE,
         /** An announcement was sent or stopped; the detail names its places. */

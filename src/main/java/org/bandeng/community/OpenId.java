@@ -26,6 +26,8 @@ public record OpenId(String value) {
 
     private static final String CALLER = "caller-";
 
+    private static final String INSIDER = CALLER + "insider-";
+
     /** Creates a placeholder id for a resident without WeChat. */
     static OpenId ofCaller(UUID id) {
         return new OpenId(CALLER + id);
@@ -34,6 +36,16 @@ public record OpenId(String value) {
     /** Returns whether this is a placeholder for a reporter without WeChat, who phoned or had somebody else report. */
     public boolean isCaller() {
         return value.startsWith(CALLER);
+    }
+
+    /** Creates a placeholder id for a colleague or a system that reports in its own name. */
+    static OpenId ofInsider(UUID id) {
+        return new OpenId(INSIDER + id);
+    }
+
+    /** Returns whether staff must ring this reporter with a result. Nobody rings an office or a colleague. */
+    public boolean isToldByPhone() {
+        return isCaller() && !isOffice() && !value.startsWith(INSIDER);
     }
 
     /** Omits the value, so that it is not logged by mistake. */

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.PhoneNumber;
@@ -94,13 +95,22 @@ public class PhoneContacts {
 
     /** Adds a resident without WeChat in any case. Where the number may be known, use {@link #findOrAddCaller}. */
     public Mono<ResidentId> add(String name, String phone) {
+        return add(OpenId::ofCaller, name, phone);
+    }
+
+    /** Adds a reporter that stands for a colleague or a system, and so is never rung. */
+    public Mono<ResidentId> addInsider(String name) {
+        return add(OpenId::ofInsider, name, "");
+    }
+
+    private Mono<ResidentId> add(Function<UUID, OpenId> openId, String name, String phone) {
         return Mono.defer(() -> sql.queryFirst(
                 ResidentId.class,
                 """
                         insert into resident (open_id, account, followed, name, phone, phone_hash, erase_at)
                         values ($1, '', false, $2, $3, nullif($4, ''), $5)
                         returning id""",
-                OpenId.ofCaller(UUID.randomUUID()),
+                openId.apply(UUID.randomUUID()),
                 name,
                 phone.isEmpty() ? null : encryption.encrypt(PhoneNumber.normalize(phone)),
                 hash(phone),

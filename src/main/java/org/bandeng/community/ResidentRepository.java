@@ -36,7 +36,11 @@ public class ResidentRepository {
 
     private static final Write<Handover> HAND_OVER = Write.change(
             Handover.class,
-            "update resident set with_staff_since = coalesce(with_staff_since, at) from given where id = given.resident");
+            "update resident set with_staff_since = coalesce(with_staff_since, at), passed_on = false from given where id = given.resident");
+
+    private static final Write<Handover> PASS_ON = Write.change(Handover.class, """
+            update resident r set with_staff_since = at, passed_on = not exists (select 1 from staff where resident_id = r.id)
+            from given where id = given.resident and with_staff_since is null""");
 
     private final Clock clock;
     private final Sql sql;
@@ -123,6 +127,16 @@ public class ResidentRepository {
     /** Hands over a conversation that has been waiting since an earlier time. */
     public Mono<Void> handOver(ResidentId id, Instant since) {
         return sql.write(HAND_OVER, new Handover(id, since));
+    }
+
+    /** Leaves words to staff that the bot could not place, unless staff have the conversation anyway. A colleague's words count as a handover. */
+    public Mono<Void> passOn(ResidentId id) {
+        return sql.write(PASS_ON, new Handover(id, clock.instant()));
+    }
+
+    /** Records that staff are done with the conversation up to a message. */
+    public Mono<Void> markDone(ResidentId id, long message) {
+        return sql.execute("update resident set done_until = $2 where id = $1", id, message);
     }
 
     private record Handover(ResidentId resident, Instant at) {}

@@ -68,7 +68,7 @@ class ReminderJob {
                             .named(origin.dialog())
                             .filter(script -> script.opensTicket() && !script.isForEvent("emergency"))
                             .isPresent())
-                    .flatMap(origin -> leaveToStaff(resident, origin.began(), state))
+                    .flatMap(origin -> leaveToStaff(residents.handOver(resident.id(), origin.began()), state))
                     .defaultIfEmpty(state);
         }
         return contexts.of(
@@ -84,7 +84,7 @@ class ReminderJob {
                                         .originOf(due)
                                         .map(PendingQuestions.Origin::began)
                                         .defaultIfEmpty(clock.instant())
-                                        .flatMap(began -> leaveToStaff(resident, began, result.after()))
+                                        .flatMap(began -> leaveToStaff(handOver(context, began), result.after()))
                                         .map(result::withState)
                                 : Mono.just(result))
                         // A reminder that cannot be pushed would arrive only with the answer that it asks for.
@@ -95,8 +95,16 @@ class ReminderJob {
                 .map(TurnResult::after);
     }
 
-    /** The row waits since the resident's words. They have not asked for a person, so the bot goes on answering. */
-    private Mono<StoredConversation> leaveToStaff(Resident resident, Instant since, StoredConversation state) {
-        return residents.handOver(resident.id(), since).thenReturn(state.withPassedOnAt(clock.instant()));
+    /** The resident has not asked for a person, so the bot goes on answering. */
+    private Mono<StoredConversation> leaveToStaff(Mono<Void> handover, StoredConversation state) {
+        return handover.thenReturn(state.withPassedOnAt(clock.instant()));
+    }
+
+    /** The row waits since the resident's words. Those that were passed on beside a question are no more of a report for getting no answer. */
+    private Mono<Void> handOver(MessageContext context, Instant since) {
+        boolean passedOn = context.before().passedOnAt() != null
+                && context.dialogState().queued().isEmpty()
+                && context.isAskedBy("not-understood");
+        return passedOn ? residents.passOn(context.sender()) : residents.handOver(context.sender(), since);
     }
 }

@@ -178,8 +178,17 @@ public sealed interface DialogAction {
     /** Runs the first release's step {@code bench:}. Outcome: the variables of {@link FormerVariables}. */
     record Bench(String deed, String topic, String choice, String words) implements DialogAction {}
 
-    /** Hands the conversation over to staff. Outcome: empty. */
-    record HandOver() implements DialogAction {}
+    /**
+     * Hands the conversation over to staff. Outcome: empty.
+     *
+     * @param mayBeChatter whether the bot only passes words on, of which nothing is known
+     */
+    record HandOver(boolean mayBeChatter) implements DialogAction {
+
+        public HandOver() {
+            this(false);
+        }
+    }
 
     /** Gives the conversation back to the bot. Outcome: empty. */
     record HandBack() implements DialogAction {}

@@ -67,10 +67,13 @@ public class AccessService {
     /** A ticket's page shows all its pictures, also those of a repairer who lives elsewhere. */
     private Mono<Boolean> isMediumVisible(TicketVisibility visibility, ResidentId owner, long medium) {
         return transcript
-                .messageWith(owner, medium)
-                .flatMap(message -> message.ticketId() == null
+                .messagesWith(owner, medium)
+                .collectList()
+                .flatMapIterable(messages -> messages)
+                .concatMap(message -> message.ticketId() == null
                         ? isMessageVisible(visibility, owner, message.id())
                         : tickets.find(new TicketId(message.ticketId())).map(visibility::mayWorkOn))
+                .reduce(Boolean::logicalOr)
                 .switchIfEmpty(isResidentVisible(visibility, owner));
     }
 

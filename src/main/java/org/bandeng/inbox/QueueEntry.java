@@ -1,10 +1,12 @@
 package org.bandeng.inbox;
 
 import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import lombok.AccessLevel;
 import lombok.With;
-import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffId;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
@@ -17,18 +19,20 @@ import org.jspecify.annotations.Nullable;
  * One row of the queue: a ticket, or a conversation without an open ticket.
  *
  * @param number the ticket number; null for a conversation
- * @param title what the resident said first
+ * @param title the ticket's gist, or what the resident said first
  * @param quotedId the message that the title of a conversation quotes, or null
  * @param subject the ticket's category; empty for a conversation
  * @param reporter the resident's name; empty if it is unknown, or hidden from the reader
- * @param assignee the name of the ticket's assignee, who need not be the one that has the conversation
- * @param owner the responsible person or office; empty if none
+ * @param owner the ticket's assignee or office, or who has the conversation; empty if nobody
  * @param since when the reason began to apply
  * @param lateSince the first missed deadline, or null
  * @param mark the rating from 1 to 5; null if not rated
  * @param complained whether a complaint waits for a reaction, whatever the reason of the row
  * @param untranscribed whether the conversation with staff has a voice message without a transcript
- * @param firstPlace the place before any correction; it is not masked, so pages must not show it
+ * @param waits whether the resident waits for a person, whatever the reason of the row
+ * @param passedOn whether words wait that the bot only passed on, whatever the reason of the row
+ * @param hasMoreWords whether a conversation has waiting messages besides the one in its title
+ * @param lastMessageId the conversation's last message when the row was read
  */
 public record QueueEntry(
         @Nullable TicketNumber number,
@@ -39,10 +43,8 @@ public record QueueEntry(
         String subject,
         @With(AccessLevel.PACKAGE) String reporter,
         @Nullable StaffId assigneeId,
-        String assignee,
         String place,
         String owner,
-        @Nullable StaffId ownerId,
         @Nullable TicketStatus status,
         int version,
         Instant since,
@@ -53,11 +55,14 @@ public record QueueEntry(
         boolean complained,
         boolean untranscribed,
         @Nullable Appointment appointment,
-        @Nullable PlaceId firstPlaceId,
-        String firstPlace) {
+        boolean waits,
+        boolean passedOn,
+        boolean discarded,
+        long lastMessageId,
+        boolean hasMoreWords) {
 
     /** Why an entry is in the queue, in order of priority. */
-    enum Reason {
+    public enum Reason {
         URGENT,
         /** The bot has asked whether somebody is in danger, and got no answer. */
         DANGER,
@@ -70,6 +75,8 @@ public record QueueEntry(
         HOME_VISIT,
         CALLBACK,
         NONE,
+        /** The bot could not place the words. Most are chatter, which must not bury work. */
+        PASSED_ON,
         TALKING,
         UNFINISHED
     }
@@ -86,29 +93,40 @@ public record QueueEntry(
         return status != null && TicketAction.ACCEPT.isPossibleFrom(status);
     }
 
-    /** Returns a copy whose title has the present place instead of one that was corrected. */
-    QueueEntry withCorrectedPlace(PlaceDirectory directory) {
-        return firstPlace.isEmpty() || place.isEmpty() || place.startsWith(firstPlace)
-                ? this
-                : withTitle(
-                        FormerAddress.of(firstPlace, firstPlaceId, directory).replaceIn(title, place));
+    /** Returns every reason to show beside the title, so that none hides another. The time shows that a row is late. */
+    public List<Reason> badges() {
+        Set<Reason> all = EnumSet.of(reason);
+        Map.of(Reason.WAITING, waits, Reason.PASSED_ON, passedOn, Reason.COMPLAINED, complained)
+                .forEach((other, applies) -> {
+                    if (applies) {
+                        all.add(other);
+                    }
+                });
+        all.removeAll(Set.of(Reason.NONE, Reason.LATE));
+        return List.copyOf(all);
     }
 
-    /** Returns a copy with the texts and the visit of a ticket that has been masked. */
+    /** Returns whether the row's conversation can be marked as done without opening it. The row must show all that waits. */
+    public boolean isCompletable() {
+        return number == null
+                && !hasMoreWords
+                && !EnumSet.of(Reason.NONE, Reason.DANGER, Reason.MENTIONED, Reason.HOME_VISIT)
+                        .contains(reason);
+    }
+
+    /** Returns a copy with the place and the visit of a ticket that has been masked. */
     QueueEntry showing(Ticket seen) {
         return new QueueEntry(
                 number,
                 residentId,
                 reason,
-                seen.words().isEmpty() ? seen.summary() : seen.words(),
+                title,
                 quotedId,
                 subject,
                 "",
                 assigneeId,
-                assignee,
                 seen.placeText(),
                 owner,
-                ownerId,
                 status,
                 version,
                 since,
@@ -119,7 +137,10 @@ public record QueueEntry(
                 complained,
                 untranscribed,
                 seen.appointment(),
-                firstPlaceId,
-                firstPlace);
+                false,
+                false,
+                discarded,
+                0,
+                false);
     }
 }

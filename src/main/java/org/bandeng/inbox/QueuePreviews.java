@@ -11,8 +11,10 @@ import org.bandeng.community.household.HouseholdService;
 import org.bandeng.community.household.RegisteredNames;
 import org.bandeng.ticket.CallerVisibility;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketGists;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.search.TicketQueries;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -29,8 +31,9 @@ public class QueuePreviews {
     private final RegisteredNames register;
     private final CallerVisibility callers;
     private final PlaceRepository places;
+    private final TicketGists gists;
 
-    /** Masks the rows for a viewer, and empties a title that quotes a hidden message. */
+    /** Gives tickets their gist, masks the rows for a viewer, and empties a title that quotes a hidden message. */
     public Mono<List<QueueEntry>> asSeenBy(TicketVisibility visibility, List<QueueEntry> rows) {
         Mono<List<QueueEntry>> visible = visibility.seesResidents()
                 ? Flux.fromIterable(rows)
@@ -38,10 +41,8 @@ public class QueuePreviews {
                         .collectList()
                         .flatMap(seen -> withoutHiddenNames(visibility, seen))
                         .flatMap(seen -> withRegisteredNames(visibility, seen))
-                : masked(visibility, rows);
-        return visible.zipWhen(any -> places.directory(), (seen, directory) -> seen.stream()
-                .map(row -> row.withCorrectedPlace(directory))
-                .toList());
+                : Mono.just(rows);
+        return visible.flatMap(seen -> withTickets(visibility, seen));
     }
 
     private Mono<List<QueueEntry>> withoutHiddenNames(TicketVisibility visibility, List<QueueEntry> rows) {
@@ -70,17 +71,23 @@ public class QueuePreviews {
                 .toList());
     }
 
-    /** A viewer has no rows but those of tickets. */
-    private Mono<List<QueueEntry>> masked(TicketVisibility visibility, List<QueueEntry> rows) {
+    private Mono<List<QueueEntry>> withTickets(TicketVisibility visibility, List<QueueEntry> rows) {
         return tickets.withNumbers(rows.stream()
                         .map(QueueEntry::number)
                         .filter(Objects::nonNull)
                         .toList())
                 .collectMap(Ticket::number, visibility::mask)
                 .map(seen -> rows.stream()
-                        .flatMap(
-                                row -> Stream.ofNullable(seen.get(row.number())).map(row::showing))
+                        .flatMap(row -> withTicket(visibility, row, seen.get(row.number())))
                         .toList());
+    }
+
+    /** A viewer has no rows but those of tickets. */
+    private Stream<QueueEntry> withTicket(TicketVisibility visibility, QueueEntry row, @Nullable Ticket seen) {
+        if (seen == null) {
+            return Stream.of(row).filter(any -> visibility.seesResidents());
+        }
+        return Stream.of((visibility.seesResidents() ? row : row.showing(seen)).withTitle(gists.of(seen)));
     }
 
     private Mono<QueueEntry> withoutHiddenQuote(TicketVisibility visibility, QueueEntry row) {

@@ -15,6 +15,7 @@ import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.history.DangerQuestions;
 import org.bandeng.conversation.history.StaffWaits;
+import org.bandeng.data.Coded;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketVisibility;
@@ -48,8 +49,8 @@ public class QueueRepository {
                     or exists (select 1 from tickets t where t.resident_id = r.id)
                     or exists (select 1 from ticket_follower f join tickets t on t.id = f.ticket_id where f.resident_id = r.id))),
                 handlers as not materialized (select id from staff where left_at is null and role <> 'viewer'),
-            with_staff as (
-                select r.id, r.with_staff_since as began, (select id from handlers where id = reply.staff_id) as staff_id,
+            with_staff as not materialized (
+                select r.id, r.passed_on, r.with_staff_since as began, (select id from handlers where id = reply.staff_id) as staff_id,
                     reply.id is null or next.created_at is not null as waits,
                         coalesce(next.created_at, reply.created_at, r.with_staff_since) as since, (select min(at) %s) as requested_at
                     from residents r
@@ -60,21 +61,26 @@ public class QueueRepository {
     /** Selects the queue entry columns for each row of {@code page}. */
     private static final String ENTRIES = """
                 select t.number, p.resident_id, p.reason, p.since, t.status, coalesce(t.version, 0) as version, t.due_at, first_missed(t, $5) as late_since,
-                    coalesce(p.title, nullif(t.words, ''), t.summary, quoted.content, '') as title, quoted.id as quoted_id,
+                    coalesce(p.title, quoted.content, '') as title, quoted.id as quoted_id,
                 coalesce(t.title, '') as subject, r.name as reporter,
-                t.assignee_id, coalesce((select name from staff where id = t.assignee_id), '') as assignee, coalesce(t.place_text, '') as place, s.id as owner_id, coalesce(s.name, t.office, '') as owner,
-                    %s as mark, reported.place_id as first_place_id, coalesce(reported.place_text, '') as first_place,
+                t.assignee_id, coalesce(t.place_text, '') as place, coalesce(s.name, t.office, '') as owner,
+                    %s as mark, coalesce(w.waits and not w.passed_on, false) as waits, coalesce(w.passed_on, false) as passed_on,
+                    exists (select 1 from ticket_event e where e.ticket_id = t.id and e.version = t.version and e.cause = 'discarded') as discarded,
+                    coalesce((select id from message where resident_id = r.id order by resident_id desc, id desc limit 1), 0) as last_message_id,
+                    t.id is null and exists (select 1 from message m where m.resident_id = r.id and m.direction = 'in' and m.kind not in ('event', 'report', 'sealed')
+                        and m.created_at >= p.began and m.id > r.done_until and m.id is distinct from quoted.id) as has_more_words,
                     coalesce(t.open and (seen.at is null
                         or exists (select 1 from ticket_event e where e.ticket_id = t.id and e.at > seen.at and e.staff_id is distinct from $3)
-                        or exists (select 1 from message m where m.resident_id = r.id and m.direction = 'in' and m.created_at > seen.at)), p.reason = 'waiting') as unread,
+                        or exists (select 1 from message m where m.resident_id = r.id and m.direction = 'in' and m.created_at > seen.at)), p.reason in ('waiting', 'passed_on')) as unread,
                     t.complained_at is not null as complained, t.appointment_start, t.appointment_end,
-                    p.reason in ('waiting', 'talking') and exists (select 1 from message m where m.resident_id = r.id and m.kind = 'voice'
+                    p.reason in ('waiting', 'passed_on', 'talking') and exists (select 1 from message m where m.resident_id = r.id and m.kind = 'voice'
                         and m.content = '' and m.created_at >= p.began) as untranscribed
                 from page p join resident r on r.id = p.resident_id left join ticket t on t.id = p.ticket_id
                     left join lateral (select id, content from message where p.title is null and t.id is null and resident_id = r.id and direction = 'in'
-                    and kind in ('text', 'voice') and created_at >= p.began order by length(content) < 5, id limit 1) quoted on true
-                left join lateral (select place_id, place_text from ticket_event where ticket_id = t.id and place_text <> '' order by version limit 1) reported on true
-                left join staff s on s.id = p.owner_id left join ticket_seen seen on seen.ticket_id = t.id and seen.staff_id = $3
+                    and kind in ('text', 'voice') and created_at >= p.began and id > r.done_until
+                    order by (p.reason = 'passed_on' and interpretation like '%%"unknown-words"%%') is not true, length(content) < 5, id limit 1) quoted on true
+                left join with_staff w on w.id = r.id and (t.id is null or t.id = (select id from tickets where resident_id = r.id and open order by urgent desc, id desc limit 1))
+                left join staff s on s.id = case when t.id is null then p.owner_id else t.assignee_id end left join ticket_seen seen on seen.ticket_id = t.id and seen.staff_id = $3
                 order by p.position""".formatted(Ratings.MARK);
 
     /**
@@ -84,10 +90,10 @@ public class QueueRepository {
     private static final String CONVERSATIONS = """
                 , conversations as (
                     select t.id as ticket_id, c.id as resident_id, c.reason, c.since, c.began, coalesce(c.staff_id, t.assignee_id) as owner_id from (
-                        select id, case when waits then 'waiting' else 'talking' end as reason, since, began - interval '30 minutes' as began, staff_id
+                        select id, case when passed_on then 'passed_on' when waits then 'waiting' else 'talking' end as reason, since, began - interval '30 minutes' as began, staff_id
                             from with_staff where waits or since > $5 - interval '1 day'
                         union all select r.id, 'danger', m.created_at, m.created_at, null from message m join residents r on r.id = m.resident_id
-                            where m.created_at > $5 - interval '3 hours' and %s
+                            where m.created_at > $5 - interval '3 hours' and m.id > r.done_until and %s
                         union all select r.id, 'home_visit', d.created_at, null, null from home_visit_task d join residents r on r.id = resident_id where done_at is null
                         and ($1 or exists (select 1 from message m where m.id = d.message_id and (m.ticket_id is null or m.ticket_id in (select id from tickets))))
                         union all select r.id, 'mentioned', at, null, $3 from resident_note join residents r on r.id = resident_id where unread_by <> '{}' and $3 = any(unread_by)
@@ -98,7 +104,8 @@ public class QueueRepository {
                             join residents r on r.id = asked.resident_id
                             join lateral (select at from dialog_turn where resident_id = r.id and first order by id desc limit 1) turn on true
                             where $1 and not exists (select 1 from ticket where resident_id = r.id and updated_at >= turn.at - interval '10 seconds')
-                                and not exists (select 1 from staff where resident_id = r.id)) c
+                                and not exists (select 1 from staff where resident_id = r.id)
+                                and exists (select 1 from message where resident_id = r.id and id > r.done_until and direction = 'in' and kind not in ('event', 'report', 'sealed'))) c
                     left join lateral (select id, assignee_id from tickets where resident_id = c.id and open and c.reason <> 'unfinished'
                         order by urgent desc, id desc limit 1) t on true)
             """.formatted(DangerQuestions.UNANSWERED);
@@ -114,13 +121,15 @@ public class QueueRepository {
     public record Reader(TicketVisibility visibility, boolean conversations) {}
 
     /** The row counts of the views, each capped at about {@link #MAX_COUNT}. */
-    record Counts(long open, long mine, long unassigned, long overdue) {}
+    record Counts(long open, long mine, long unassigned, long passedOn, long overdue) {}
 
     /** The views of the queue. */
-    public enum View {
+    public enum View implements Coded {
         OPEN("true"),
         MINE("owner_id = $3"),
-        UNASSIGNED("owner_id is null");
+        UNASSIGNED("owner_id is null"),
+        /** Conversations only. Each keeps its gravest reason, so that a possible danger shows here too. */
+        PASSED_ON("resident_id in (select id from with_staff where passed_on)");
 
         private final String condition;
 
@@ -131,6 +140,9 @@ public class QueueRepository {
 
     /** Returns the first rows of a view, ordered by reason and then by longest wait. Ordinary tickets are ordered newest first. */
     public Flux<QueueEntry> queue(Reader reader, View view, int limit) {
+        if (view == View.PASSED_ON) {
+            return conversations(reader, view.condition, limit);
+        }
         return query(
                 QueueEntry.class,
                 reader,
@@ -160,6 +172,26 @@ public class QueueRepository {
                 List.of(QueueEntry.Reason.values()));
     }
 
+    /** Returns for each of these residents the first reason that their conversation has to be in the queue, if any. */
+    public Flux<QueueEntry> conversationsOf(Reader reader, List<ResidentId> residents) {
+        return conversations(reader, "resident_id = any($8::bigint[])", residents.size(), residents);
+    }
+
+    private Flux<QueueEntry> conversations(Reader reader, String condition, int limit, Object... more) {
+        Stream<Object> values = Stream.of(limit, List.of(QueueEntry.Reason.values()));
+        return query(
+                QueueEntry.class,
+                reader,
+                CONVERSATIONS + """
+                , page as (
+                    select *, null as title, row_number() over (order by array_position($7::text[], reason), since, resident_id) as position
+                    from (select distinct on (resident_id) * from conversations where %s
+                        order by resident_id, array_position($7::text[], reason)) entries
+                    order by position limit $6)
+                """.formatted(condition) + ENTRIES,
+                Stream.concat(values, Stream.of(more)).toArray());
+    }
+
     /** Returns the rows of these tickets, in their order. */
     public Flux<QueueEntry> entriesOf(Reader reader, List<Ticket> tickets) {
         return query(
@@ -168,7 +200,7 @@ public class QueueRepository {
                 """
                 , page as (select id as ticket_id, resident_id, opened_at as since, null::timestamptz as began, null as title, assignee_id as owner_id, position,
                     case when not open then 'none' when urgent then 'urgent' when priority = 'today' then 'today'
-                        when resident_id in (select id from with_staff where waits) then 'waiting' else 'none' end as reason
+                        when resident_id in (select id from with_staff where waits and not passed_on) then 'waiting' else 'none' end as reason
                     from unnest($6::bigint[]) with ordinality given (id, position) join tickets using (id))
                 """ + ENTRIES,
                 tickets.stream().map(Ticket::id).toList());
@@ -192,7 +224,7 @@ public class QueueRepository {
                     select * from (select * from message where resident_id = r.id order by resident_id desc, id desc limit $3) recent
                     where author in ('resident', 'staff') and kind in ('text', 'voice', 'image', 'video', 'position')
                         and (t.id is null or (author = 'staff' or id > coalesce(report.id, 0))
-                            and (ticket_id = t.id or ticket_id is null and t.open and created_at >= r.with_staff_since))
+                            and (ticket_id = t.id or ticket_id is null and t.open and created_at >= r.with_staff_since - interval '30 minutes'))
                     order by id desc limit 1) m""",
                 rows.stream().map(QueueEntry::residentId).toList(),
                 rows.stream()
@@ -282,22 +314,23 @@ public class QueueRepository {
                 select (select count(*) from (select from tickets where open limit $6) t) + count(distinct resident_id) as open,
                     (select count(*) from (select from tickets where open and assignee_id = $3 limit $6) t) + count(distinct resident_id) filter (where owner_id = $3) as mine,
                     (select count(*) from (select from tickets where open and assignee_id is null limit $6) t) + count(distinct resident_id) filter (where owner_id is null) as unassigned,
+                    (select count(*) from with_staff where passed_on) as passed_on,
                     (select count(*) from (select from tickets where open and (late_since is not null or due_at <= $5) and missed is not null limit $6) t) as overdue
                 from conversations where ticket_id is null""", MAX_COUNT).next();
     }
 
     /**
-     * Returns the latest 100 unaccepted emergencies, then the latest 100 waiting residents. A wait alerts anew when the resident asks for
+     * Returns the latest 100 unaccepted emergencies, then 100 waiting residents, those with passed-on words last. A wait alerts anew when the resident asks for
      * a person, and for further words that fit nothing, which may be a cry for help.
      */
     public Flux<Alert> alerts(Reader reader) {
         return query(Alert.class, reader, """
-                (select number::text as id, true as emergency, '/inbox/tickets/' || number as path, number || ' ' || title as subject
+                (select number::text as id, true as emergency, false as passed_on, '/inbox/tickets/' || number as path, number || ' ' || title as subject
                     from tickets where open and urgent and status in ('opened', 'dispatched') order by opened_at desc limit 100)
                 union all (select id || '@' || extract(epoch from greatest(since, requested_at,
-                    (select max(created_at) from message where resident_id = w.id and ticket_id is null and interpretation like '%"unknown-words"%'))), false, coalesce(
+                    (select max(created_at) from message where resident_id = w.id and ticket_id is null and interpretation like '%"unknown-words"%'))), false, passed_on, coalesce(
                     (select '/inbox/tickets/' || number from tickets t where t.resident_id = w.id and open order by urgent desc, id desc limit 1), '/inbox/residents/' || id), ''
-                    from with_staff w where waits order by since desc limit 100)""");
+                    from with_staff w where waits order by passed_on, since desc limit 100)""");
     }
 
     private <T> Flux<T> query(Class<T> type, Reader reader, String statement, Object... more) {

@@ -2,6 +2,7 @@ package org.bandeng.inbox;
 
 import java.time.Clock;
 import java.util.Map;
+import java.util.Objects;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Markup;
 import org.bandeng.community.ChangeFeed;
@@ -11,6 +12,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.history.Attachments;
+import org.bandeng.conversation.history.Transcript;
 import org.bandeng.data.ValidationException;
 import org.bandeng.media.MediaService;
 import org.bandeng.notification.NotificationService;
@@ -39,6 +41,7 @@ public class StaffReplyService {
 
     private final ResidentRepository residents;
     private final Outbox outbox;
+    private final Transcript transcript;
     private final NotificationService notifications;
     private final TicketRepository tickets;
     private final TicketFormatter formatter;
@@ -131,14 +134,16 @@ public class StaffReplyService {
         });
     }
 
-    /** Hands the conversation back to the bot. Notifies the resident if it was with staff. */
+    /** Hands the conversation back to the bot. The resident is told only if staff have written, because otherwise no talk ends. */
     public Mono<Void> handBack(ResidentId resident) {
         return runAndRefresh(
                 resident,
                 residents
-                        .handBack(resident)
-                        .filter(wasWithStaff -> wasWithStaff)
-                        .flatMap(back -> residents.find(resident))
+                        .find(resident)
+                        .filterWhen(found ->
+                                found.withStaffSince() == null ? Mono.just(false) : residents.handBack(resident))
+                        .filterWhen(found ->
+                                transcript.staffWroteSince(resident, Objects.requireNonNull(found.withStaffSince())))
                         .flatMap(found -> outbox.put(OutgoingMessage.ofSystem(
                                 resident,
                                 "hand-back",

@@ -7,13 +7,16 @@ import org.bandeng.community.Place;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
+import org.bandeng.data.ValidationException;
 import org.bandeng.publishing.DialogPublisher;
+import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketCorrections;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.staff.StaffCorrectionRepository;
 import org.springframework.stereotype.Component;
@@ -34,6 +37,7 @@ public class TicketActions {
     private final DialogPublisher dialogs;
     private final TransactionalOperator transaction;
     private final ChangeFeed live;
+    private final TicketRepository tickets;
 
     public Mono<Ticket> change(TicketNumber number, int version, TicketCommand command) {
         return refreshPagesAfter(ticketService.change(number, version, command));
@@ -53,6 +57,31 @@ public class TicketActions {
         return accepted.delayUntil(any -> attachPhoto)
                 .flatMap(present -> ticketService.change(ticket.number(), present, resolution))
                 .as(transaction::transactional);
+    }
+
+    /** Withdraws a ticket that is no request, without a word to its reporter. Fails like {@link #checkDiscardable}. */
+    public Mono<Ticket> discard(Ticket ticket, int version, StaffId staff) {
+        TicketCommand discard = TicketCommand.of(TicketAction.WITHDRAW, Actor.staff(staff), "")
+                .because(ChangeReason.DISCARDED)
+                .inPrivate();
+        return checkDiscardable(ticket).then(ticketService.change(ticket.number(), version, discard));
+    }
+
+    /** Fails with a {@link ValidationException} if the ticket is an emergency or clearly a request, or somebody counts on it. */
+    public Mono<Void> checkDiscardable(Ticket ticket) {
+        if (ticket.urgent()) {
+            return ValidationException.error("discard-emergency");
+        }
+        Mono<Boolean> relied = tickets.followersOf(ticket.id())
+                .hasElements()
+                .map(followed -> followed || ticket.appointment() != null || ticket.proposal() != null);
+        // A result or a complaint shows that it was a request, and its rating must stay in the figures.
+        Mono<Boolean> request = tickets.history(ticket)
+                .any(event -> event.action() == TicketAction.RESOLVE || event.cause() == ChangeReason.COMPLAINT);
+        return relied.doOnNext(yes -> ValidationException.require(!yes, "discard-relied-on", ""))
+                .then(request)
+                .doOnNext(yes -> ValidationException.require(!yes, "discard-request", ""))
+                .then();
     }
 
     /** Changes a ticket's category and learns its text as an example of that category. */

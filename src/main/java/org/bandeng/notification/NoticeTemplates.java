@@ -17,6 +17,9 @@ public interface NoticeTemplates {
     /** The fact that every template message to staff carries, whatever fields the template has. */
     String PLACE = "ticket.place";
 
+    /** The fact that takes the place of the category in the text fields of a message to staff. */
+    String GIST = "ticket.gist";
+
     /** Returns the routes for a notice other than the customer-service message, best first. */
     List<DeliveryRoute> routesFor(String notice);
 }

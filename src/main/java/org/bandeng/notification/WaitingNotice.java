@@ -39,6 +39,7 @@ public record WaitingNotice(
             "name",
             "place",
             "ticket.title",
+            NoticeTemplates.GIST,
             "ticket.place",
             "ticket.office",
             "staff.name");

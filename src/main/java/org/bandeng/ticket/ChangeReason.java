@@ -26,6 +26,8 @@ public enum ChangeReason implements Coded {
     NOBODY_ON_DUTY,
     /** A person made the change and gave the reason in the note. */
     BY_HAND,
+    /** Staff have found that the ticket is no request. */
+    DISCARDED,
     /** A person undid their last action. */
     UNDONE,
     /** The reporter of the ticket that its residents followed has withdrawn or changed it. */

@@ -18,12 +18,12 @@ public class EnquiryRepository {
     /** Words that the resident added, or the result that staff wrote. */
     public record Note(long ticketId, boolean result, String text) {}
 
-    /** Returns the latest first. */
+    /** Returns the latest first, without the discarded ones. */
     public Flux<Ticket> openedSince(Instant since, int limit) {
         return sql.query(
                 Ticket.class,
-                "select " + TicketRepository.COLUMNS
-                        + "from ticket where category = $1 and opened_at > $2 order by id desc limit $3",
+                "select " + TicketRepository.COLUMNS + "from ticket where category = $1 and opened_at > $2 and not "
+                        + TicketRepository.DISCARDED + " order by id desc limit $3",
                 EnquiryRoutes.CATEGORY,
                 since,
                 limit);

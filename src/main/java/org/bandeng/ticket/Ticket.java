@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param title the category's display name, such as 照明报修
  * @param summary the resident's statements, combined for the assignee
  * @param words the resident's first message
+ * @param gist what staff have written in place of the gist that {@link TicketGists} picks; usually empty
  * @param placeText the place as text, even if it is not in the directory
  * @param parking the plate, bay and charger that were named
  * @param urgent whether somebody must go at once
@@ -47,6 +48,7 @@ public record Ticket(
         String title,
         String summary,
         String words,
+        String gist,
         @Nullable PlaceId place,
         String placeText,
         ParkingDetails parking,
@@ -190,12 +192,13 @@ public record Ticket(
                         parking.plate(), bay.isEmpty() && !leavesBay ? parking.bay() : bay, parking.charger()));
     }
 
-    /** Returns a copy with the function applied to the summary, the first message, the place text, the parking details and the tags. */
+    /** Returns a copy with the function applied to the summary, the first message, the gist, the place text, the parking details and the tags. */
     public Ticket mapTexts(UnaryOperator<String> change) {
         List<String> tags =
                 labels.tags().stream().map(change).filter(tag -> !tag.isEmpty()).toList();
         return withSummary(change.apply(summary))
                 .withWords(change.apply(words))
+                .withGist(change.apply(gist))
                 .withPlaceText(change.apply(placeText))
                 .withParking(parking.map(change))
                 .withLabels(new Labels(labels.priority(), tags));

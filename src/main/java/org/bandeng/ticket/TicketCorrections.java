@@ -2,6 +2,8 @@ package org.bandeng.ticket;
 
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Markup;
 import org.bandeng.community.ParkingDetails;
@@ -22,13 +24,14 @@ import reactor.core.publisher.Mono;
 public class TicketCorrections {
 
     /** Marks a correction in the summary, which only staff read. */
-    private static final String CORRECTION = "更正：";
+    static final String CORRECTION = "更正：";
 
     private final TicketService service;
     private final TicketRepository tickets;
     private final Reassignments reassignments;
     private final SharedTickets shared;
     private final MergedTickets merges;
+    private final TicketGists gists;
     private final TransactionalOperator transaction;
 
     /**
@@ -64,7 +67,7 @@ public class TicketCorrections {
                         version,
                         ticket -> correct(
                                 ticket,
-                                ticket.withPlace(place, text),
+                                movedTo(ticket, place, text),
                                 TicketCommand.of(TicketAction.RELOCATE, Actor.staff(staff), "→ " + text)));
     }
 
@@ -80,11 +83,30 @@ public class TicketCorrections {
                 .flatMap(ticket -> moves(ticket, place) ? shared.releaseFollowers(ticket) : Mono.just(ticket))
                 .flatMap(ticket -> correct(
                         ticket,
-                        (placeText.startsWith(ticket.placeText())
-                                        ? ticket
-                                        : ticket.appendToSummary(CORRECTION + placeText))
-                                .withPlace(place, placeText),
+                        movedTo(ticket, place, placeText),
                         TicketCommand.of(TicketAction.RELOCATE, Actor.RESIDENT, placeText))));
+    }
+
+    /** The summary still has the place that was reported. So it ends with the present one, and loses any earlier correction of the place. */
+    private Ticket movedTo(Ticket ticket, @Nullable PlaceId place, String placeText) {
+        if (placeText.startsWith(ticket.placeText())) {
+            return ticket.withPlace(place, placeText);
+        }
+        Ticket moved = ticket.withSummary(withoutCorrectedPlace(ticket))
+                .appendToSummary(CORRECTION + placeText)
+                .withPlace(place, placeText);
+        // A gist that is picked anew would lead with the former place, so the present one is kept.
+        return gists.forTemplate(ticket)
+                .filter(gist -> !gist.equals(gists.of(moved)))
+                .map(moved::withGist)
+                .orElse(moved);
+    }
+
+    static String withoutCorrectedPlace(Ticket ticket) {
+        return Stream.of(ticket.summary().split("；", -1))
+                .filter(piece -> !piece.startsWith(CORRECTION)
+                        || !ticket.placeText().startsWith(piece.substring(CORRECTION.length())))
+                .collect(Collectors.joining("；"));
     }
 
     /** A first place moves nobody's report, and neither does another floor or door of the same place. */
@@ -170,6 +192,17 @@ public class TicketCorrections {
                 version,
                 ticket -> service.apply(
                         ticket.withParking(parking.map(Markup::strip)),
+                        TicketCommand.of(TicketAction.EDIT, Actor.staff(staff), "")
+                                .inPrivate()));
+    }
+
+    /** Sets the gist; an empty one is picked from the summary again. Fails like {@link TicketService#change(TicketNumber, int, TicketCommand)}. */
+    public Mono<Ticket> editGist(TicketNumber number, int version, String gist, StaffId staff) {
+        return service.changeIfVersionMatches(
+                number,
+                version,
+                ticket -> service.apply(
+                        ticket.withGist(Markup.strip(gist)),
                         TicketCommand.of(TicketAction.EDIT, Actor.staff(staff), "")
                                 .inPrivate()));
     }

@@ -65,7 +65,7 @@ public class TicketDataStore implements PersonalDataStore {
                             referrals as (update ticket_referral set request = '', answer = '', withdrawn_at = coalesce(withdrawn_at, created_at) where ticket_id = $1),
                             tasks as (update ticket_task set title = '××', result = '' where ticket_id = $1),
                         followers as (update ticket_follower set words = '' where ticket_id = $1)
-                        update ticket set summary = '', words = '', place_text = $2, tags = '{}', plate = '', bay = '', charger = '',
+                        update ticket set summary = '', words = '', gist = '', place_text = $2, tags = '{}', plate = '', bay = '', charger = '',
                     merged_parking = '{}', words_forgotten = true where id = $1""", ticket.id, directory.nameOf(ticket.placeId)));
     }
 
@@ -97,7 +97,7 @@ public class TicketDataStore implements PersonalDataStore {
     public Flux<String> staffTextsOn(ResidentId resident) {
         return sql.query(String.class, """
                 with own as (select * from ticket where resident_id = $1)
-                select unnest(tags || summary) from own
+                select unnest(tags || summary || gist) from own
                 union select unnest(array[title, result]) from ticket_task where ticket_id in (select id from own)""", resident)
                 .concatWith(notesBy(resident, "actor not in ('resident', 'neighbour')"));
     }
@@ -177,9 +177,9 @@ public class TicketDataStore implements PersonalDataStore {
                 surveys as (update survey set comment = redact(comment, $1) where ticket_id = any($2::bigint[])),
                     corrections as (update staff_correction set words = redact(words, $1) where ticket_id = any($2::bigint[])),
                     assignments as (update volunteer_assignment set title = redact(title, $1) where ticket_number = any($3::bigint[]))
-                update ticket set summary = redact(summary, $1), words = redact(words, $1), place_text = redact(place_text, $1), tags = redact(tags, $1),
+                update ticket set summary = redact(summary, $1), words = redact(words, $1), gist = redact(gist, $1), place_text = redact(place_text, $1), tags = redact(tags, $1),
                     plate = redact(plate, $1), bay = redact(bay, $1), charger = redact(charger, $1), merged_parking = redact(merged_parking, $1)
-                where id = any($2::bigint[]) and concat_ws(' ', summary, words, place_text, tags, plate, bay, charger, merged_parking) ~ $1""", redaction.pattern(), redaction.tickets(), redaction.numbers()));
+                where id = any($2::bigint[]) and concat_ws(' ', summary, words, gist, place_text, tags, plate, bay, charger, merged_parking) ~ $1""", redaction.pattern(), redaction.tickets(), redaction.numbers()));
     }
 
     /** The history refuses any change without this. It lasts until the transaction ends. */

@@ -26,14 +26,19 @@ public class TicketRepository {
 
     /** The columns of a {@link Ticket}. */
     public static final String COLUMNS = """
-            id, number, resident_id, summary, words, urgent, version, opened_at, updated_at, category, title, place_id, place_text, status, level,
+            id, number, resident_id, summary, words, gist, urgent, version, opened_at, updated_at, category, title, place_id, place_text, status, level,
             office, assignee_id, remind_at, due_at, resolve_by, outcome, waiting_for as waiting_what, waiting_since, priority, tags, merged_into,
             appointment_start, appointment_end, proposal_side, proposal_start, proposal_end, limit_at, plate, bay, charger
             """;
 
+    /** The condition that staff have discarded a row of {@code ticket}. */
+    public static final String DISCARDED = """
+            (status = 'withdrawn' and exists (
+                select 1 from ticket_event e where e.ticket_id = ticket.id and e.version = ticket.version and e.cause = 'discarded'))""";
+
     private static final String EVENTS = """
             select e.*, type as action, actor as actor_kind, private as is_private, at as updated_at, e.waiting_for as waiting_what,
-                t.number, t.resident_id, t.summary, t.words, t.urgent, t.opened_at, t.plate, t.bay, t.charger
+                t.number, t.resident_id, t.summary, t.words, t.gist, t.urgent, t.opened_at, t.plate, t.bay, t.charger
             from ticket_event e join ticket t on t.id = e.ticket_id where e.ticket_id = $1
             """;
 

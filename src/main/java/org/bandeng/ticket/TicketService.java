@@ -180,10 +180,15 @@ public class TicketService {
      * passed, or its assignee can no longer work on it.
      */
     Mono<Ticket> takeBack(Ticket ended, TicketAction action, Actor actor) {
-        TicketCommand undo = TicketCommand.of(action, actor, "")
-                .because(actor.equals(Actor.SYSTEM) ? ChangeReason.CARRIED_ON : ChangeReason.UNDONE);
-        if (!ended.allows(action)) {
-            return Mono.error(new IllegalTicketActionException(ended, action, undo.actor()));
+        return takeBack(
+                ended,
+                TicketCommand.of(action, actor, "")
+                        .because(actor.equals(Actor.SYSTEM) ? ChangeReason.CARRIED_ON : ChangeReason.UNDONE));
+    }
+
+    private Mono<Ticket> takeBack(Ticket ended, TicketCommand undo) {
+        if (!ended.allows(undo.action())) {
+            return Mono.error(new IllegalTicketActionException(ended, undo.action(), undo.actor()));
         }
         Ticket unmerged = ended.withMergedInto(null);
         return tickets.lastOpenState(ended)
@@ -303,7 +308,7 @@ public class TicketService {
         return switch (ticketCommand.action()) {
             case DISPATCH -> checkAssignable(ticketCommand.assignee()).then(reassign(ticket, ticketCommand));
             case DECLINE, ESCALATE, REOPEN -> reassign(ticket, ticketCommand);
-            case RESTORE -> withLastVisit(ticket).flatMap(withdrawn -> reassign(withdrawn, ticketCommand));
+            case RESTORE -> restore(ticket, ticketCommand);
             case RESOLVE -> checkResolvable(ticket, ticketCommand).then(Mono.defer(() -> apply(ticket, ticketCommand)));
             case WITHDRAW ->
                 shared.getObject().prepareWithdrawal(ticket, ticketCommand).flatMap(own -> apply(own, ticketCommand));
@@ -311,6 +316,18 @@ public class TicketService {
                 apply(withAddition(ticket, ticketCommand), ticketCommand).flatMap(this::resumeIfWaitingForResident);
             default -> apply(ticket, ticketCommand);
         };
+    }
+
+    /** The reporter was not told that their ticket was discarded, so it comes back as it was, and as quietly. */
+    private Mono<Ticket> restore(Ticket ticket, TicketCommand command) {
+        return tickets.load(ticket.number())
+                .filter(stored -> command.actor().staff() != null
+                        && stored.lastEvent()
+                                .filter(last -> last.cause() == ChangeReason.DISCARDED)
+                                .isPresent())
+                .flatMap(discarded -> takeBack(ticket, command.inPrivate()))
+                .switchIfEmpty(
+                        Mono.defer(() -> withLastVisit(ticket).flatMap(withdrawn -> reassign(withdrawn, command))));
     }
 
     private Mono<Ticket> reassign(Ticket ticket, TicketCommand command) {

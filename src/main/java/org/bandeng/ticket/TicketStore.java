@@ -50,7 +50,7 @@ class TicketStore {
                 accepted_at = coalesce(accepted_at, case when action = 'accept' then ticket_updated_at end),
                 resolved_at = case when action = 'resolve' then ticket_updated_at else resolved_at end,
                 plate = parking_plate, bay = parking_bay, charger = parking_charger,
-                summary = ticket_summary, urgent = ticket_urgent, version = ticket_version, updated_at = ticket_updated_at
+                summary = ticket_summary, gist = ticket_gist, urgent = ticket_urgent, version = ticket_version, updated_at = ticket_updated_at
             from given where id = ticket_id""".formatted(STATE, GIVEN_STATE));
 
     private static final Write<Event> APPEND = Write.change(Event.class, """
@@ -141,6 +141,7 @@ class TicketStore {
                         ticket.title(),
                         ticket.summary(),
                         ticket.words(),
+                        "",
                         ticket.place(),
                         ticket.placeText(),
                         ticket.parking(),

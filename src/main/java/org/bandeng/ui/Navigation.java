@@ -20,15 +20,15 @@ public record Navigation(String page) {
             new Group("system", List.of("services", "api", "audit", "account")));
 
     /** Pages that are tabs of one another. A path belongs to the first list that it fits. */
-    private static final List<List<String>> TABS = List.of(
-            List.of("faq", "setup/facts", "documents", "answers", "faq/unanswered"),
-            List.of("setup", "wechat"),
-            List.of("outages", "announcements"));
+    private static final List<List<String>> TABS =
+            List.of(List.of("setup", "wechat"), List.of("outages", "announcements"));
+
+    /** A section of the page of answers, although its address is in the setup guide. */
+    private static final String FACTS = "setup/facts";
 
     private static final Set<String> FOR_EVERYBODY = Set.of("account", "leave");
 
-    private static final Set<String> FOR_DISPATCHERS =
-            Set.of("faq", "faq/unanswered", "documents", "answers", "corrections", "outages", "announcements");
+    private static final Set<String> FOR_DISPATCHERS = Set.of("faq", "corrections", "outages", "announcements");
 
     private static final Map<String, List<String>> MANUAL = Map.ofEntries(
             Map.entry("opening", List.of("setup", "wechat", "qr", "settings")),
@@ -70,7 +70,10 @@ public record Navigation(String page) {
 
     /** Returns the anchor in the manual. */
     public String help() {
-        String first = siblings().stream().findFirst().orElse(page).split("/", 2)[0];
+        String first = siblings().stream()
+                .findFirst()
+                .orElse(isWithin(FACTS) ? "faq" : page)
+                .split("/", 2)[0];
         return MANUAL.entrySet().stream()
                 .filter(section -> section.getValue().contains(first))
                 .map(Map.Entry::getKey)
@@ -80,6 +83,7 @@ public record Navigation(String page) {
 
     private List<String> siblings() {
         return TABS.stream()
+                .filter(any -> !isWithin(FACTS))
                 .filter(tabs -> tabs.stream().anyMatch(this::isWithin))
                 .findFirst()
                 .orElse(List.of());

@@ -12,7 +12,7 @@ import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.wechat.TemplateField.Kind;
 
 /**
- * Fills the fields of a template. Offices choose their own templates, so the label and a ticket's place are put in here, whatever
+ * Fills the fields of a template. Offices choose their own templates, so the label and a ticket's gist and place are put in here, whatever
  * {@code templates.yaml} says. Pure.
  *
  * @param facts the value of each placeholder; empty if there is none
@@ -42,8 +42,7 @@ record TemplateValues(List<TemplateField> fields, UnaryOperator<String> facts, b
         if (needsPlace && !place().isEmpty() && texts().noneMatch(TemplateValues::hasPlace)) {
             texts().min(Comparator.comparingInt(this::usualLength))
                     .ifPresentOrElse(
-                            field -> values.put(
-                                    field.key(), line(field, field.value().text() + " ", "")),
+                            field -> values.put(field.key(), line(field, textOf(field) + " ", "")),
                             () -> addNumbers(values));
         }
         return values;
@@ -55,13 +54,21 @@ record TemplateValues(List<TemplateField> fields, UnaryOperator<String> facts, b
     }
 
     private String valueOf(TemplateField field) {
-        String text = field.value().text();
+        String text = textOf(field);
         if (field.kind() != Kind.THING || !hasPlace(field)) {
-            return labelOf(field) + field.value().fill(facts);
+            return labelOf(field) + new Template(text).fill(facts);
         }
         int at = text.indexOf(PLACE);
         String line = line(field, text.substring(0, at), text.substring(at + PLACE.length()));
         return line.isBlank() ? NO_PLACE : line;
+    }
+
+    /** Other fields are too short for a gist, or take only the categories that they list. */
+    private String textOf(TemplateField field) {
+        String text = field.value().text();
+        return field.kind() == Kind.THING && !facts.apply(NoticeTemplates.GIST).isEmpty()
+                ? text.replace("{ticket.title}", "{" + NoticeTemplates.GIST + "}")
+                : text;
     }
 
     private String line(TemplateField field, String before, String after) {

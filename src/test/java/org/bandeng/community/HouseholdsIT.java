@@ -8,6 +8,7 @@ import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.poll.PollService;
 import org.bandeng.support.Clerk;
@@ -95,7 +96,9 @@ class HouseholdsIT extends EmptyOffice {
     private static String rows(Clerk clerk, String text) throws Exception {
         HttpResponse<String> answer = clerk.get("/inbox/rows?text=" + URLEncoder.encode(text, UTF_8));
         assertThat(answer.statusCode()).isEqualTo(200);
-        return Jsoup.parse(answer.body()).select(".entry-facts").text();
+        return Jsoup.parse(answer.body()).select(".entry-facts").stream()
+                .map(facts -> facts.ownText().replaceFirst(" ·$", ""))
+                .collect(Collectors.joining(" "));
     }
 
     @Test

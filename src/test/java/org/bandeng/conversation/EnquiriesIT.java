@@ -73,13 +73,15 @@ class EnquiriesIT extends TownStories {
         wangFang.does(TicketAction.RESOLVE, first, "到西门的自助机上充。");
 
         Document page = Jsoup.parse(clerk.get(LIST).body());
-        List<String> questions = page.select(".unanswered h2").eachText();
+        List<String> questions = page.select(".unanswered > summary").eachText();
         assertThat(questions.get(0)).contains("热水卡", "3 人问过");
         assertThat(questions).anyMatch(question -> question.contains("公积金"));
 
         clerk.fillIn(page, "/inbox/faq/entry");
 
         assertThat(TestResident.of(program).says("热水卡去哪充")).startsWith("到西门的自助机上充。");
-        assertThat(clerk.get(LIST).body()).doesNotContain("热水卡").contains("公积金");
+        assertThat(Jsoup.parse(clerk.get(LIST).body()).select("#unanswered").text())
+                .doesNotContain("热水卡")
+                .contains("公积金");
     }
 }

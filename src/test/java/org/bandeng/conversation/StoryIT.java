@@ -89,11 +89,11 @@ class StoryIT extends TownStories {
     void unsureWordsWaitForStaffWhileTheBotGoesOn() throws Exception {
         TicketNumber lamp = auntLi.reports("3号楼2单元楼道灯坏了");
         auntLi.says("是声控的");
-        assertThat(page("/inbox").text()).doesNotContain("等待人工");
+        assertThat(page("/inbox").select("#entries").text()).doesNotContain("等待人工", "留言");
 
         assertThat(auntLi.says("哈哈，那部电影太好看了")).contains("转给工作人员");
 
-        assertThat(page("/inbox").text()).contains("等待人工", "那部电影");
+        assertThat(page("/inbox").select("#entries").text()).contains("留言", "那部电影");
         assertThat(auntLi.says("查进度")).contains("编号 " + lamp);
     }
 
@@ -105,7 +105,7 @@ class StoryIT extends TownStories {
 
         wangFang.does(TicketAction.ACCEPT, lamp, "");
         wangFang.does(TicketAction.RESOLVE, lamp, "换了灯泡");
-        assertThat(page("/inbox").text()).doesNotContain("等待人工");
+        assertThat(page("/inbox").select("#entries").text()).doesNotContain("等待人工", "留言");
     }
 
     @ParameterizedTest

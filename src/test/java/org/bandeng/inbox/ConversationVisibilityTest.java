@@ -119,6 +119,7 @@ class ConversationVisibilityTest {
                 "其他事项",
                 words,
                 words,
+                "",
                 new PlaceId(place),
                 "",
                 ParkingDetails.NONE,

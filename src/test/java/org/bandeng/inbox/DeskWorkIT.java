@@ -166,7 +166,7 @@ class DeskWorkIT {
                 .formatted(encoded(token), wangFang.id().value(), encoded("下午一起去"), first, second, done);
         Document preview =
                 Jsoup.parse(clerk.postForm("/inbox/bulk/preview", form).body());
-        assertThat(preview.text()).contains("会办 2 张（选了 3 张）", "→ 王芳", "现在不能这样办，跳过");
+        assertThat(preview.text()).contains("会办 2 条（选了 3 条）", "→ 王芳", "现在不能这样办，跳过");
         wangFang.does(TicketAction.ACCEPT, second, "");
 
         StringBuilder confirmed = new StringBuilder();
@@ -178,7 +178,7 @@ class DeskWorkIT {
         Document result =
                 Jsoup.parse(clerk.postForm("/inbox/bulk", confirmed.toString()).body());
 
-        assertThat(result.text()).contains("办了 1 张", "别人刚刚改过，跳过");
+        assertThat(result.text()).contains("办了 1 条", "别人刚刚改过，跳过");
         assertThat(program.value(
                         "select s.name from ticket t join staff s on s.id = t.assignee_id where t.number = " + first))
                 .isEqualTo("王芳");

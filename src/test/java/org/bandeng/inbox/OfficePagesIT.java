@@ -50,10 +50,7 @@ class OfficePagesIT {
         for (String link : Set.copyOf(manual.select("main a:not([href^=#])").eachAttr("href"))) {
             assertThat(page(link).text()).as(link).doesNotContain("??");
         }
-        assertThat(page("/inbox/faq/unanswered")
-                        .select(".top-tabs [aria-current]")
-                        .text())
-                .isEqualTo("没答上的问题");
+        assertThat(page("/inbox/faq/unanswered").select("main h2").eachText()).startsWith("没答上的问题");
     }
 
     @Test
@@ -88,7 +85,7 @@ class OfficePagesIT {
                 clerk.postForm("/inbox/bulk/preview", form + "&number=" + first).body());
         assertThat(preview.text()).contains("→ " + second, "是不是同一件事");
 
-        assertThat(clerk.submit(preview, "/inbox/bulk", Map.of()).body()).contains("办了 1 张");
+        assertThat(clerk.submit(preview, "/inbox/bulk", Map.of()).body()).contains("办了 1 条");
 
         assertThat(program.value("select status from ticket where number = " + first))
                 .isEqualTo("merged");

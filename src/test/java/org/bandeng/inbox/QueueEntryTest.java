@@ -30,10 +30,8 @@ class QueueEntryTest {
                 "照明报修",
                 "李秀兰",
                 null,
-                "",
                 "东门13987654321",
                 "",
-                null,
                 status,
                 1,
                 Instant.EPOCH,
@@ -44,7 +42,10 @@ class QueueEntryTest {
                 false,
                 false,
                 null,
-                null,
-                "");
+                false,
+                false,
+                false,
+                0,
+                false);
     }
 }

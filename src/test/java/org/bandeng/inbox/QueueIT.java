@@ -50,7 +50,7 @@ class QueueIT extends TownStories {
 
         assertThat(page("/inbox").select(".entry-title").eachText())
                 .map(title -> title.replace("有没看过的", ""))
-                .containsExactly("紧急 6号楼1单元电梯困人了", "当天办 2号楼1单元下水道堵了", "等待人工 想问一下补贴的事", "1号楼1单元楼道灯坏了", "没说完 车位被人占了");
+                .containsExactly("紧急 等待人工 电梯困人了", "当天办 下水道堵了", "等待人工 想问一下补贴的事", "楼道灯坏了", "没说完 车位被人占了");
     }
 
     @Test

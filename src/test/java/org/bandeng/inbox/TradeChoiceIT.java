@@ -58,7 +58,7 @@ class TradeChoiceIT {
         String path = reported("3号楼2单元楼道灯坏了");
         assertThat(page(path).select("#trade-form")).isEmpty();
         reassign(path, "郭长顺");
-        assertThat(page(path).select("#trade-form").text()).contains("以后这类事都给他", "“照明报修”的事先派给郭长顺");
+        assertThat(page(path).select("#trade-form").toString()).contains("以后这类事都给他", "“照明报修”的事先派给郭长顺");
 
         clerk.submit(page(path), path + "/trade", Map.of());
 
@@ -123,7 +123,7 @@ class TradeChoiceIT {
 
         Element row = page("/inbox").expectFirst("[data-ticket=" + number + "]");
 
-        assertThat(row.select(".entry-facts").text()).contains("李秀兰 · 照明报修");
+        assertThat(row.expectFirst(".entry-facts").ownText()).contains("李秀兰 · 照明报修");
         assertThat(row.expectFirst("button").attr("data-confirm")).contains("张德福");
         assertThat(page("/inbox/tickets/" + number)
                         .select("#accept-form button")

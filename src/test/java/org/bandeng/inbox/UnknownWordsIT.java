@@ -22,7 +22,7 @@ class UnknownWordsIT extends TownStories {
     void unknownWordsWaitInTheQueue(String words) throws Exception {
         assertThat(auntLi.says(words)).contains("工作人员", "119", "120", "110");
 
-        assertThat(queue()).contains("等待人工", words);
+        assertThat(queue()).contains("留言", words);
     }
 
     @ParameterizedTest
@@ -30,7 +30,7 @@ class UnknownWordsIT extends TownStories {
     void sureSmallTalkFetchesNobody(String words) throws Exception {
         assertThat(auntLi.says(words)).isNotEmpty().doesNotContain("119");
 
-        assertThat(queue()).doesNotContain("等待人工");
+        assertThat(queue()).doesNotContain("等待人工", "留言");
     }
 
     @Test
@@ -38,7 +38,7 @@ class UnknownWordsIT extends TownStories {
         assertThat(auntLi.says("Something is wrong with my neighbour"))
                 .contains("asked our staff", "119", "120", "110");
 
-        assertThat(queue()).contains("等待人工", "Something is wrong with my neighbour");
+        assertThat(queue()).contains("留言", "Something is wrong with my neighbour");
     }
 
     @Test
@@ -68,7 +68,7 @@ class UnknownWordsIT extends TownStories {
 
         auntLi.says("你好");
 
-        assertThat(queue()).contains("等待人工");
+        assertThat(queue()).contains("留言");
     }
 
     @Test
@@ -91,7 +91,7 @@ class UnknownWordsIT extends TownStories {
         sends(ticket, "/resolve", "outcome=fixed", "note=换了灯泡");
         hears(auntLi, "换了灯泡");
 
-        assertThat(queue()).contains("等待人工");
+        assertThat(queue()).contains("留言 Something is wrong");
     }
 
     @Test

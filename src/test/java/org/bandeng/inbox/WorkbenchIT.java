@@ -78,6 +78,7 @@ class WorkbenchIT extends TownStories {
         desk.awaitWords("#confirm", "已经派给赵师傅");
         desk.press("确定");
         hears(auntLi, "已接单");
+        desk.hover("#help");
         desk.awaitWords(row, "管理员");
     }
 
@@ -93,6 +94,7 @@ class WorkbenchIT extends TownStories {
         hears(auntLi, "已经处理好了");
         desk.awaitWords(".panel-title", other.toString());
         desk.click("#toast button");
+        desk.hover("#help");
         desk.awaitWords(row, "已派单");
     }
 
@@ -135,10 +137,10 @@ class WorkbenchIT extends TownStories {
         focused("bulk-words").sendKeys("换了声控开关");
         desk.photograph("bulk-resolve");
         desk.keys("\n");
-        assertThat(desk.awaitWords("main.list", "会办 2 张")).contains("要现场照片");
+        assertThat(desk.awaitWords("main.list", "会办 2 条")).contains("要现场照片");
         desk.photograph("bulk-resolve-preview");
         desk.find("button:focus").sendKeys("\n");
-        desk.awaitWords("main.list", "办了 2 张");
+        desk.awaitWords("main.list", "办了 2 条");
 
         hears(reporters.get(0), "换了声控开关");
         hears(reporters.get(1), "换了声控开关");
@@ -146,6 +148,74 @@ class WorkbenchIT extends TownStories {
         desk.go(program.address() + "/inbox").keys("/声控开关 7号楼");
         await().untilAsserted(() ->
                 assertThat(desk.text("#entries")).contains(first.toString()).doesNotContain(second.toString()));
+    }
+
+    @Test
+    void chatterIsClearedByKeyboard() {
+        List<TestResident> writers =
+                Stream.generate(() -> TestResident.of(program)).limit(3).toList();
+        writers.forEach(each -> each.says("Bonne année à tous"));
+        desk.go(program.address() + "/inbox").click("#passed-on");
+        await().until(() -> (long) desk.script("return entries.children.length") == 3);
+
+        desk.keys("j");
+        desk.find("#hand-back");
+        desk.keys("ee");
+        desk.awaitWords("#passed-on", "2");
+        await().until(() -> desk.address().endsWith("/" + idOf(writers.get(1))));
+        desk.keys("xjxe");
+        desk.awaitWords("main.list", "会办 2 条");
+        desk.photograph("bulk-done");
+        desk.find("button:focus").sendKeys("\n");
+
+        desk.awaitWords("main.list", "办了 2 条");
+        assertThat(program.rows("select 1 from resident where with_staff_since is not null"))
+                .isEmpty();
+    }
+
+    @Test
+    void noKeyEndsAPossibleDangerUnasked() {
+        TestResident.of(program).says("楼下烧烤摊天天冒烟没人管");
+        desk.go(program.address() + "/inbox").click("[data-reason=DANGER] a");
+        desk.find("#hand-back");
+
+        desk.keys("s");
+
+        desk.awaitWords("#confirm", "人是安全的吗");
+    }
+
+    @Test
+    void aRowsButtonsShowOnFocusAndOnAPhone() {
+        String shown =
+                "return document.querySelector(arguments[0] + '.entry-actions').checkVisibility({ visibilityProperty: true })";
+        desk.hover("#help");
+        assertThat(desk.script(shown, row)).isEqualTo(false);
+        try {
+            assertThat(desk.resize(Browser.PHONE).script(shown, row)).isEqualTo(true);
+            desk.photograph("queue-phone");
+        } finally {
+            desk.resize(new Dimension(1440, 900));
+        }
+
+        desk.keys("jj");
+
+        desk.find(row + ".entry-actions");
+    }
+
+    @Test
+    void theAnswersAreOnePage() {
+        TestResident.of(program).reports("热水卡怎么充值");
+        desk.go(program.address() + "/inbox/faq");
+        assertThat(desk.text("main > .card")).startsWith("没答上的问题").contains("热水卡");
+        desk.photograph("answers-page");
+
+        for (String section : List.of("setup/facts", "documents", "answers")) {
+            desk.click("[data-page='" + section + "'] > summary");
+            desk.find("[data-page='" + section + "'] .answers-part");
+        }
+
+        assertThat(desk.text("[data-page=answers]")).contains("请发张照片");
+        desk.photograph("answers-page-open");
     }
 
     @Test
@@ -163,7 +233,8 @@ class WorkbenchIT extends TownStories {
         desk.click(row + "a");
         desk.click("#more-place summary");
         desk.type("#place", "幸福里2号楼2单元601\n");
-        desk.awaitWords(row + ".entry-title", "2号楼2单元601门口垃圾");
+        desk.awaitWords(row + ".entry-place", "2号楼2单元601");
+        assertThat(desk.text(row)).contains("门口垃圾").doesNotContain("5号楼");
 
         desk.type("#search", "2-2-601");
 

@@ -102,6 +102,7 @@ class MessagesArriveIT extends LampStories {
         browser.resize(Browser.DESKTOP)
                 .go(program.address() + "/inbox/tickets/" + number)
                 .logIn("admin");
+        browser.click("#refused-wechat summary");
         browser.awaitWords("#refused-wechat", "白名单");
         browser.photograph("refused-desktop");
         browser.resize(Browser.PHONE).go(program.address() + "/inbox").awaitWords("#nobody-alerted", "不一定能提醒到手机");

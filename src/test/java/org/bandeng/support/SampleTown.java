@@ -100,6 +100,7 @@ public final class SampleTown {
                 "噪音扰民",
                 "楼上太吵",
                 "楼上太吵",
+                "",
                 placeId("2单元"),
                 "3号楼2单元",
                 ParkingDetails.NONE,

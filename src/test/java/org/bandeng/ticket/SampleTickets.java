@@ -173,6 +173,7 @@ public final class SampleTickets {
                 "照明报修",
                 "楼道灯坏了",
                 "楼道灯坏了",
+                "",
                 null,
                 "3号楼2单元",
                 ParkingDetails.NONE,

@@ -64,6 +64,7 @@ class AuditFilter implements WebFilter {
             Rule.of(HttpMethod.POST, "/inbox/{subject:care}", AuditLog.Action.CARE),
             Rule.of(HttpMethod.POST, "/inbox/care/{subject}/change", AuditLog.Action.CARE),
             Rule.of(HttpMethod.POST, "/inbox/residents/{subject}/contact", AuditLog.Action.CONTACT),
+            Rule.of(HttpMethod.POST, "/inbox/residents/{subject}/done", AuditLog.Action.DONE),
             Rule.of(HttpMethod.POST, "/inbox/residents/{subject}/erase", AuditLog.Action.ERASURE),
             Rule.of(HttpMethod.POST, "/inbox/residents/{subject}/messages/*/transcript", AuditLog.Action.CORRECTION),
             Rule.of(HttpMethod.POST, "/inbox/{subject:corrections}/*/withdraw", AuditLog.Action.DIALOGS),

@@ -106,6 +106,8 @@ class SecurityConfiguration {
         "/inbox/tickets/*/category",
         "/inbox/tickets/*/place",
         "/inbox/tickets/*/summary",
+        "/inbox/tickets/*/gist",
+        "/inbox/tickets/*/discard",
         "/inbox/tickets/*/parking",
         "/inbox/tickets/*/priority",
         "/inbox/tickets/*/faq",

@@ -108,7 +108,7 @@ public class TicketOpenService {
     /** Without a person, the ticket is in the name of the token. */
     private Mono<ResidentId> reporter(Caller caller, @Nullable ReporterRequest reporter) {
         if (reporter == null) {
-            return contacts.add(caller.name(), "");
+            return contacts.addInsider(caller.name());
         }
         String phone = Fields.optional("reporter.phone", reporter.phone(), PhoneNumber.MAX_FIELD_LENGTH);
         Fields.require(

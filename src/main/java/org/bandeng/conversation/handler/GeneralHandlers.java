@@ -120,7 +120,7 @@ public class GeneralHandlers implements CommandHandlers {
         }
         ReplyPart reply =
                 context.part(noted ? ReplyPart.Kind.ADVICE : ReplyPart.Kind.ANSWER, command.notice(), Map.of());
-        return actions.execute(new DialogAction.HandOver(), context)
+        return actions.execute(new DialogAction.HandOver(command.mayBeChatter()), context)
                 .then(Mono.defer(
                         () -> dialogs.say(context.with(context.before().withPassedOnAt(clock.instant())), reply)));
     }

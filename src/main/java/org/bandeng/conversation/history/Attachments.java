@@ -20,6 +20,9 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 public class Attachments {
 
+    /** Marks a row that only ties a picture of the problem to a ticket. It is no part of the conversation. */
+    static final String REPORT_PICTURE = "report-picture";
+
     /** Pictures sent within this time before a ticket is opened are attached to it. */
     private static final Duration PICTURES_BEFORE_TICKET = Duration.ofHours(1);
 
@@ -44,7 +47,7 @@ public class Attachments {
      *
      * @param id our id of it
      * @param kind image, voice or video
-     * @param byResident whether the resident sent it
+     * @param byResident whether it is the reporter's
      */
     public record Attachment(long id, String kind, boolean byResident, Instant at) {}
 
@@ -59,9 +62,9 @@ public class Attachments {
     /** Like {@link #mediaOf}, with the conversation of each. */
     public Flux<Sent> sentFor(long ticket) {
         return sql.query(Sent.class, """
-                select m.resident_id, e.id, e.kind, m.direction = 'in' as by_resident, m.created_at as at
+                select m.resident_id, e.id, e.kind, m.direction = 'in' or m.notice = $2 as by_resident, m.created_at as at
                 from message m join media e on e.id = m.media_id
-                where m.ticket_id = $1 and e.status = 'stored' order by m.id""", ticket);
+                where m.ticket_id = $1 and e.status = 'stored' order by m.id""", ticket, REPORT_PICTURE);
     }
 
     /** Moves what a resident has sent about one ticket to another. */
@@ -92,10 +95,10 @@ public class Attachments {
     public Mono<Long> latestUnseenPicture(ResidentId recipient, long ticket) {
         return sql.queryFirst(Long.class, """
                 select e.id from message m join media e on e.id = m.media_id
-                where m.ticket_id = $1 and m.direction = 'in' and m.resident_id <> $2
+                where m.ticket_id = $1 and (m.direction = 'in' or m.notice = $3) and m.resident_id <> $2
                   and e.kind = 'image' and e.status = 'stored'
                   and not exists (select 1 from message shown where shown.resident_id = $2 and shown.media_id = e.id)
-                order by m.id desc limit 1""", ticket, recipient);
+                order by m.id desc limit 1""", ticket, recipient, REPORT_PICTURE);
     }
 
     /** Stores a photo of the work with a ticket. It is not pushed, because WeChat's quota is kept for the result. */
@@ -103,6 +106,22 @@ public class Attachments {
         return sql.execute("""
                 insert into message (resident_id, direction, author, staff_id, kind, content, media_id, ticket_id, created_at)
                 values ($1, 'out', 'staff', $2, 'image', '', $3, $4, $5)""", reporter, staff, media, ticket, clock.instant());
+    }
+
+    /** Stores a photo of the problem that staff have entered with a report. */
+    public Mono<Void> addReportPicture(ResidentId reporter, long ticket, long media) {
+        return sql.execute("""
+                insert into message (resident_id, direction, author, kind, content, notice, media_id, ticket_id, created_at)
+                values ($1, 'out', 'system', 'image', '', $2, $3, $4, $5)""", reporter, REPORT_PICTURE, media, ticket, clock.instant());
+    }
+
+    /** Gives another ticket the pictures and videos with which a resident has reported one. */
+    public Mono<Void> copyReportPictures(ResidentId reporter, long from, long to) {
+        return sql.execute("""
+                insert into message (resident_id, direction, author, kind, content, notice, media_id, ticket_id, created_at)
+                select resident_id, 'out', 'system', kind, '', $2, media_id, $4, created_at from message
+                where resident_id = $1 and ticket_id = $3 and (direction = 'in' or notice = $2) and kind in ('image', 'video') and media_id is not null
+                order by id""", reporter, REPORT_PICTURE, from, to);
     }
 
     /** Stores a message that a resident added on the ticket's page. */

@@ -36,7 +36,6 @@ public class Transcript {
      * @param problem why it was not sent; empty if there is no problem
      * @param correctedBy the name of who last changed the transcript of a voice message; empty if nobody did
      * @param original the transcript before the first change
-     * @param broadcast whether it is a notice about a topic, an activity or the like, rather than about a ticket or this conversation
      */
     public record Line(
             long id,
@@ -52,7 +51,6 @@ public class Transcript {
             String problem,
             String correctedBy,
             String original,
-            boolean broadcast,
             Instant at) {}
 
     /**
@@ -67,15 +65,14 @@ public class Transcript {
                                    coalesce(e.status, '') as media_status, case when d.status = 'failed' and d.problem = $4 then 'outdated'
                                        else coalesce(d.status, case when m.reply_to is null then '' else 'sent' end) end as delivery,
                                    coalesce(d.channel, case when m.reply_to is not null and d.status is null then 'passive' else '' end) as channel, coalesce(d.problem, '') as problem,
-                                   coalesce((select name from staff where id = m.corrected_by), '') as corrected_by, coalesce(m.original_content, '') as original,
-                        m.author = 'system' and m.ticket_id is null and m.reply_to is null and m.notice not in ('', 'hand-back') as broadcast
+                                   coalesce((select name from staff where id = m.corrected_by), '') as corrected_by, coalesce(m.original_content, '') as original
                             from message m left join delivery d on d.message_id = m.id left join media e on e.id = m.media_id
                             where m.resident_id = $1 and m.kind <> 'report' and ($2 or m.notice not like 'work-%')
-                              and m.kind <> 'sealed'
+                              and m.kind <> 'sealed' and m.notice <> $5
                               and not exists (
                                   select 1 from message q where q.id = m.reply_to and q.kind = 'sealed')
                             order by m.id desc limit $3) latest
-                        order by id""", resident, work, limit, Outbox.OUTDATED);
+                        order by id""", resident, work, limit, Outbox.OUTDATED, Attachments.REPORT_PICTURE);
     }
 
     /**
@@ -130,11 +127,11 @@ public class Transcript {
     /** The message that brought a picture, voice or video, and its ticket or null. */
     public record MediaMessage(long id, @Nullable Long ticketId) {}
 
-    /** Finds the message with a medium in its owner's conversation; empty if it was uploaded elsewhere. */
-    public Mono<MediaMessage> messageWith(ResidentId owner, long media) {
-        return sql.queryFirst(
+    /** Finds the messages with a medium in its owner's conversation; empty if it was uploaded elsewhere. */
+    public Flux<MediaMessage> messagesWith(ResidentId owner, long media) {
+        return sql.query(
                 MediaMessage.class,
-                "select id, ticket_id from message where resident_id = $1 and media_id = $2 order by id limit 1",
+                "select id, ticket_id from message where resident_id = $1 and media_id = $2 order by id",
                 owner,
                 media);
     }
@@ -178,7 +175,30 @@ public class Transcript {
     public Mono<Boolean> hasUnreadWords(ResidentId resident) {
         return sql.queryFirst(Boolean.class, """
                 select exists (select 1 from message where resident_id = $1 and interpretation like '%"unknown-words"%'
+                    and id > (select done_until from resident where id = $1)
                     and id > coalesce((select max(id) from message where resident_id = $1 and author = 'staff'), 0))""", resident);
+    }
+
+    /** A resident's message that staff have neither answered nor marked as done. */
+    public record Unread(long id, String kind, String text) {}
+
+    /** Returns the latest such messages, oldest first. They reach back to half an hour before the handover, or else a day. */
+    public Flux<Unread> unread(ResidentId resident, int limit) {
+        return sql.query(Unread.class, """
+                select * from (
+                    select m.id, m.kind, m.content as text from message m join resident r on r.id = m.resident_id
+                    where r.id = $1 and m.direction = 'in' and m.kind not in ('event', 'report', 'sealed') and m.id > r.done_until
+                        and m.created_at >= coalesce(r.with_staff_since - interval '30 minutes', $3::timestamptz - interval '1 day')
+                        and m.id > coalesce((select max(id) from message where resident_id = $1 and author = 'staff' and media_id is null), 0)
+                    order by m.id desc limit $2) latest
+                order by id""", resident, limit, clock.instant());
+    }
+
+    /** Returns the id of the resident's last message that staff can read; 0 if there is none. */
+    public Mono<Long> lastInbound(ResidentId resident) {
+        return sql.queryFirst(Long.class, """
+                select id from message where resident_id = $1 and direction = 'in' and kind not in ('event', 'report', 'sealed')
+                order by resident_id desc, id desc limit 1""", resident).defaultIfEmpty(0L);
     }
 
     /** Returns whether a resident's picture, voice or video belongs to a redacted message. */

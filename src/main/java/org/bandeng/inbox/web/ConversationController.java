@@ -14,6 +14,7 @@ import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.CannedAnswerRepository;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.DraftRepository;
+import org.bandeng.inbox.QueueCompletion;
 import org.bandeng.inbox.StaffReplyService;
 import org.bandeng.media.MediaSource;
 import org.bandeng.notification.DeliveryAttemptRepository;
@@ -55,6 +56,7 @@ class ConversationController {
     private final ConversationModel conversation;
     private final ThreadModel thread;
     private final StaffRepository staff;
+    private final QueueCompletion completion;
 
     @GetMapping("/inbox/residents/{id}")
     Mono<String> page(@AuthenticationPrincipal StaffUser user, @PathVariable long id, Model model) {
@@ -144,6 +146,15 @@ class ConversationController {
     @PostMapping("/inbox/residents/{id}/hand-back")
     Mono<String> handBack(@PathVariable long id, Form form) {
         return resident(id).flatMap(resident -> replies.handBack(resident.id())).thenReturn(redirectBack(id, form));
+    }
+
+    /** Takes the conversation out of the queue. */
+    @PostMapping("/inbox/residents/{id}/done")
+    Mono<String> complete(@PathVariable long id, Form form) {
+        long seen = form.parsed("seen", Long::parseLong);
+        return resident(id)
+                .flatMap(resident -> completion.completeConversation(form.user(), resident.id(), seen))
+                .thenReturn(redirectBack(id, form));
     }
 
     @PostMapping("/inbox/residents/{id}/messages/{message}/again")

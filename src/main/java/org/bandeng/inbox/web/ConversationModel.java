@@ -1,7 +1,5 @@
 package org.bandeng.inbox.web;
 
-import java.util.HashMap;
-import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
 import org.bandeng.community.Resident;
@@ -9,12 +7,10 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.conversation.history.Remarks;
 import org.bandeng.conversation.history.Transcript;
-import org.bandeng.inbox.CannedAnswerRepository;
 import org.bandeng.inbox.DraftRepository;
 import org.bandeng.inbox.NoteRepository;
 import org.bandeng.inbox.StaffReplyService;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.chat.TicketFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
@@ -29,8 +25,7 @@ public class ConversationModel {
 
     private final Transcript transcript;
     private final DraftRepository drafts;
-    private final CannedAnswerRepository answers;
-    private final TicketFormatter formatter;
+    private final QuickReplies quickReplies;
     private final NoteRepository notes;
     private final Remarks remarks;
     private final ThreadModel thread;
@@ -41,18 +36,10 @@ public class ConversationModel {
      * @param ticket the ticket shown beside the conversation, or null
      */
     public Mono<Resident> populate(StaffUser user, Resident resident, @Nullable Ticket ticket, Model model) {
-        Map<String, String> facts =
-                ticket == null ? new HashMap<>() : formatter.forResidents().notificationVariables(ticket);
-        facts.put("staff.name", user.displayName());
         model.addAttribute("beside", ticket == null ? "" : ticket.number().toString())
                 .addAttribute("maxLength", StaffReplyService.MAX_LENGTH)
                 .addAttribute("draft", draft(user.id(), resident.id()))
-                .addAttribute(
-                        "answers",
-                        answers.findForCategory(ticket == null ? "" : ticket.category())
-                                .filter(answer ->
-                                        ticket != null || !answer.content().matches("(?s).*\\{(?:ticket|due).*"))
-                                .map(answer -> answer.filled(facts)));
+                .addAttribute("answers", quickReplies.of(user, resident, ticket));
         return notes.markRead(resident.id(), user.id())
                 .then(remarks.markRead(resident.id(), user.id()))
                 .then(thread.populate(user, resident, model));

@@ -93,7 +93,7 @@ public record ListFilter(
     /** Returns the queue view, or empty if the filter asks for a ticket list. */
     Optional<QueueRepository.View> queueView() {
         return Stream.of(QueueRepository.View.values())
-                .filter(each -> each.name().equalsIgnoreCase(shownView())
+                .filter(each -> each.code().equalsIgnoreCase(shownView())
                         && !isNarrowed()
                         && searchText().isEmpty())
                 .findFirst();

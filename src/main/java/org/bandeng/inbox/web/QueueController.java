@@ -1,7 +1,6 @@
 package org.bandeng.inbox.web;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
@@ -114,7 +113,7 @@ public class QueueController {
                                 ? new Page(rows, "")
                                 : new Page(
                                         rows.subList(0, size),
-                                        "?view=" + view.name().toLowerCase(Locale.ROOT)
+                                        "?view=" + view.code()
                                                 + (size < MAX_ROWS ? "&rows=" + 2 * size : "&order=due"))))
                 .switchIfEmpty(Mono.defer(() -> search(reader, filter)));
     }

@@ -14,6 +14,14 @@ import org.bandeng.ui.Times;
  */
 record QuotaView(String kind, int left, String until, String untilAt) {
 
+    /** With fewer messages left, a reply may take the place of a ticket's next notice. */
+    private static final int AMPLE = 3;
+
+    /** Returns whether staff need not think about it. */
+    public boolean isAmple() {
+        return left >= AMPLE;
+    }
+
     static QuotaView of(Resident resident, QuotaStatus quotaStatus, Times times) {
         String until = quotaStatus.serviceUntil() == null ? "" : times.show(quotaStatus.serviceUntil());
         String at = String.valueOf(quotaStatus.serviceUntil());

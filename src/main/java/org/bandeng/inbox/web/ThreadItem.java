@@ -9,7 +9,7 @@ import org.bandeng.inbox.NoteRepository;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A note, a message, or broadcasts that follow each other and are folded together.
+ * A note, a message, or automatic notices that follow each other and are folded together.
  *
  * @param messages empty for a note
  */
@@ -34,7 +34,15 @@ record ThreadItem(Instant at, List<ThreadLine> messages, NoteRepository.@Nullabl
     }
 
     public boolean isFolded() {
-        return !messages.isEmpty() && messages.get(0).line().broadcast();
+        return !messages.isEmpty() && messages.get(0).line().author().equals("system");
+    }
+
+    /** Returns the delivery status of the last notice that has not arrived, so that folding hides no failure; else an empty string. */
+    public String undelivered() {
+        return messages.stream()
+                .filter(ThreadLine::canResend)
+                .map(each -> each.line().delivery())
+                .reduce("", (earlier, later) -> later);
     }
 
     public ThreadLine last() {

@@ -53,6 +53,13 @@ public record ThreadLine(Transcript.Line line, String time, boolean canResend) {
         return MAP.formatted(position.group(2), position.group(3), UriUtils.encode(title, StandardCharsets.UTF_8));
     }
 
+    /** Returns whether it has arrived word for word. A template carries only a part. */
+    public boolean arrivedWhole() {
+        return line.delivery().equals("sent")
+                && !line.channel().equals("template")
+                && !line.channel().equals("subscribe");
+    }
+
     /** Returns the sender type, which determines the bubble's position and style. */
     public String side() {
         return line.inbound() ? "resident" : line.author();

@@ -13,6 +13,7 @@ import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.ConversationAccess;
 import org.bandeng.inbox.NoteRepository;
 import org.bandeng.inbox.PassageSuggestions;
+import org.bandeng.inbox.QueueRepository;
 import org.bandeng.inbox.RegisterLookup;
 import org.bandeng.inbox.StaffReplyService;
 import org.bandeng.notification.HomeVisitTasks;
@@ -48,6 +49,7 @@ class ThreadModel {
     private final InterpretationViews interpretations;
     private final PassageSuggestions suggestions;
     private final ContactCards cards;
+    private final QueueRepository queue;
 
     /**
      * Adds the messages and notes to the model. A colleague's work notifications are shown only to users who may see all
@@ -70,6 +72,10 @@ class ThreadModel {
             StaffUser user, TicketVisibility visibility, Resident resident, ConversationAccess.Part part, Model model) {
         boolean everywhere = visibility.scope().isEverywhere();
         model.addAttribute("scoped", !everywhere)
+                .addAttribute(
+                        "queued",
+                        queue.conversationsOf(new QueueRepository.Reader(visibility, true), List.of(resident.id()))
+                                .next())
                 .addAttribute("home", register.homeOf(resident, visibility))
                 .addAttribute(
                         "tickets", tickets.reportedBy(resident.id(), TICKETS).filter(visibility::covers))
@@ -86,6 +92,11 @@ class ThreadModel {
                 .filter(line -> part.messages().test(line.id()))
                 .collectList()
                 .doOnNext(lines -> model.addAttribute("card", cards.of(user, resident, lines))
+                        .addAttribute(
+                                "lastMessageId",
+                                lines.isEmpty()
+                                        ? 0
+                                        : lines.get(lines.size() - 1).id())
                         .addAttribute("registerOffer", registerOffers.find(resident, visibility, lines))
                         .addAttribute("suggestedPassages", suggestions(resident, visibility, lines, model))
                         .addAttribute("understood", interpretations.of(user, visibility, resident.id(), lines))

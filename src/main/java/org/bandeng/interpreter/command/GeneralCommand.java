@@ -121,6 +121,11 @@ public sealed interface GeneralCommand extends Command {
 
         /** For words that their subject has got already. */
         public static final PassOn BESIDE_NOTE = new PassOn("passed-on-too");
+
+        /** Returns whether nothing is known about the words. Other replies say that they answer a clerk or ask for something. */
+        public boolean mayBeChatter() {
+            return notice.equals("passed-on") || equals(BESIDE_NOTE);
+        }
     }
 
     /** Holds nothing that the bot can read, such as a link or a placeholder of WeChat. */

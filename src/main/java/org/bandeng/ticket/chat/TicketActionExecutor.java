@@ -118,7 +118,11 @@ class TicketActionExecutor implements DialogActionExecutor {
                 values(DialogAction.Complain.class, this::complain),
                 values(DialogAction.Restore.class, this::restore),
                 silent(DialogAction.Remark.class, (action, context) -> residentActions.remark(action, context)),
-                silent(DialogAction.HandOver.class, (action, context) -> residents.handOver(context.sender())),
+                silent(
+                        DialogAction.HandOver.class,
+                        (action, context) -> action.mayBeChatter()
+                                ? residents.passOn(context.sender())
+                                : residents.handOver(context.sender())),
                 silent(DialogAction.HandBack.class, (action, context) -> residentActions.handBack(context)),
                 silent(DialogAction.MoveAway.class, (action, context) -> residentActions.moveAway(context)),
                 silent(DialogAction.BindHome.class, (action, context) -> residentActions.bindHome(action, context)),

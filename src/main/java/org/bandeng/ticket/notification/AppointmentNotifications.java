@@ -16,6 +16,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.data.JobHandler;
 import org.bandeng.data.JobScheduler;
 import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
 import org.bandeng.notification.Priority;
@@ -25,6 +26,7 @@ import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketGists;
 import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.appointment.Appointment;
@@ -60,6 +62,7 @@ public class AppointmentNotifications implements JobHandler {
     private final ResidentRepository residents;
     private final TicketRepository tickets;
     private final TicketFormatter formatter;
+    private final TicketGists gists;
     private final VisitClashes clashes;
     private final JobScheduler scheduler;
     private final Clock clock;
@@ -128,7 +131,7 @@ public class AppointmentNotifications implements JobHandler {
         return residents
                 .find(details.ticket.resident())
                 .filter(resident -> !resident.openId().isCaller()
-                        || (worthACall && !resident.openId().isOffice()))
+                        || (worthACall && resident.openId().isToldByPhone()))
                 .flatMap(resident -> Mono.justOrEmpty(from)
                         .flatMap(staff::find)
                         .map(StaffMember::name)
@@ -163,6 +166,9 @@ public class AppointmentNotifications implements JobHandler {
         TicketFormatter times = prefix.equals(WORK) ? formatter : formatter.forResidents();
         Map<String, String> facts = times.notificationVariables(ticket);
         facts.putAll(more);
+        if (prefix.equals(WORK)) {
+            gists.forTemplate(ticket).ifPresent(gist -> facts.put(NoticeTemplates.GIST, gist));
+        }
         facts.put("deadline", details.withDeadline ? times.due(ticket) : "");
         facts.put("text", time.text(clock));
         facts.put("time", formatter.timestamp(time.start()));

@@ -24,6 +24,7 @@ import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketGists;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.chat.TicketFormatter;
@@ -66,6 +67,7 @@ class AssigneePushes {
     private final PhoneContacts contacts;
     private final StaffRepository staff;
     private final TicketFormatter formatter;
+    private final TicketGists gists;
 
     /** Sends a notice to a colleague who gets pushes and may hear of the ticket. */
     Mono<Void> send(StaffMember member, String notice, Ticket ticket, TicketEvent event) {
@@ -140,6 +142,7 @@ class AssigneePushes {
         Ticket ticket = push.ticket;
         Map<String, String> facts = formatter.notificationVariables(ticket);
         facts.putAll(more);
+        gists.forTemplate(ticket).ifPresent(gist -> facts.put(NoticeTemplates.GIST, gist));
         facts.put("staff.name", name);
         if (push.notice.equals(MERGED)) {
             // The note of a merge is an arrow and the number of the ticket that stays.

@@ -199,7 +199,7 @@ class TicketNotifications {
     /** Returns whether to notify the resident. Residents without WeChat get a phone call, but only about the outcome. */
     private static boolean shouldNotify(Resident resident, String notice) {
         return !resident.openId().isCaller()
-                || NOTIFIED_BY_PHONE.contains(notice) && !resident.openId().isOffice();
+                || NOTIFIED_BY_PHONE.contains(notice) && resident.openId().isToldByPhone();
     }
 
     /**

@@ -65,7 +65,9 @@ public record TicketFilter(
         /** 待回复: open tickets whose resident is waiting for a staff reply. */
         TO_ANSWER,
         /** 提到我的: tickets in any status on which a colleague mentioned the user. */
-        MENTIONED;
+        MENTIONED,
+        /** Staff have found them to be no request. */
+        DISCARDED;
 
         private boolean isAboutTime() {
             return this == SOON || this == OVERDUE;

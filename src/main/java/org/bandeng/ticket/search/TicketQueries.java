@@ -27,6 +27,7 @@ import org.bandeng.data.SqlParameters;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
@@ -257,6 +258,7 @@ public class TicketQueries {
     private List<String> conditions(TicketFilter filter, Resolved resolved, SqlParameters values) {
         List<String> conditions = new ArrayList<>();
         boolean whatever = filter.view() == TicketFilter.View.ALL
+                || filter.view() == TicketFilter.View.DISCARDED
                 || filter.view() == TicketFilter.View.MENTIONED
                 || filter.view() == TicketFilter.View.COMPLAINED;
         if (!whatever || filter.byDeadline()) {
@@ -323,6 +325,7 @@ public class TicketQueries {
             }
             case TODAY -> conditions.add("priority = 'today'");
             case COMPLAINED -> conditions.add("complained_at is not null");
+            case DISCARDED -> conditions.add(TicketRepository.DISCARDED);
             case TO_ANSWER -> {
                 conditions.add("resident_id = any(:withStaff::bigint[])");
                 values.with("withStaff", resolved.withStaff);

@@ -348,7 +348,7 @@ class LoginIT {
 
         assertThat(logsIn("from-the-admin")).endsWith("/inbox");
         assertThat(Jsoup.parse(clerk.get("/inbox").body())
-                        .select(".alert:not(#nobody-alerted)")
+                        .select(".banner [role=status]")
                         .eachText())
                 .singleElement(STRING)
                 .startsWith("您的密码改过了")

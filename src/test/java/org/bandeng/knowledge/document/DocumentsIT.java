@@ -116,7 +116,10 @@ class DocumentsIT {
             browser.find("main.workbench");
             for (String path : List.of(ticket, "/inbox/faq/unanswered")) {
                 for (Dimension screen : List.of(Browser.DESKTOP, Browser.PHONE)) {
-                    browser.resize(screen).go(program.address() + path).find(".passages");
+                    browser.resize(screen)
+                            .go(program.address() + path)
+                            .script("document.querySelectorAll('.unanswered').forEach(each => { each.open = true; })");
+                    browser.find(".passages");
                     assertThat(browser.overflow()).isZero();
                     assertThat(browser.seriousViolations()).isEmpty();
                     browser.photograph("passages-" + path.split("/", -1)[2] + "-" + screen.getWidth());

@@ -106,6 +106,7 @@ class TicketFormatterTest {
                 "照明报修",
                 words,
                 words,
+                "",
                 null,
                 "3号楼2单元501",
                 ParkingDetails.NONE,

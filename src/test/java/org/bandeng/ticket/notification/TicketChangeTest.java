@@ -111,6 +111,7 @@ class TicketChangeTest {
                 "照明报修",
                 "灯坏了",
                 "灯坏了",
+                "",
                 null,
                 words.contains("moved") ? "5号楼" : "3号楼",
                 ParkingDetails.NONE,

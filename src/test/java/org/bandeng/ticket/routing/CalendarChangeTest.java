@@ -82,6 +82,7 @@ class CalendarChangeTest {
                 "照明报修",
                 "灯坏了",
                 "灯坏了",
+                "",
                 null,
                 "",
                 ParkingDetails.NONE,

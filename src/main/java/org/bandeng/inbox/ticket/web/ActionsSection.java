@@ -54,6 +54,8 @@ class ActionsSection implements TicketPageSection {
                                 .distinct())
                 .addAttribute("unheard", handlers.collectList().map(people -> isUnnotifiedEmergency(ticket, people)))
                 .addAttribute("actions", outlook.map(ahead -> actions(user, ticket, ahead)))
+                .addAttribute(
+                        "mainAction", outlook.map(ahead -> mainAction(user.id(), ticket, actions(user, ticket, ahead))))
                 .addAttribute("numbers", outlook.flatMap(ahead -> numbersToCall(visibility, ticket, ahead)))
                 .addAttribute("officeAbove", outlook.map(TicketService.Outlook::officeAbove))
                 .addAttribute("longestWait", routing.longestWait().toDays())
@@ -85,6 +87,17 @@ class ActionsSection implements TicketPageSection {
         return waits
                 && people.stream()
                         .noneMatch(member -> member.id().equals(ticket.assignee()) && member.recipient() != null);
+    }
+
+    /** Returns the action that this user most likely wants next; an empty string if the ticket needs none. */
+    private static String mainAction(StaffId user, Ticket ticket, List<String> offered) {
+        boolean takesIt = ticket.urgent() || user.equals(ticket.assignee());
+        List<String> others = ticket.allows(TicketAction.ACCEPT) ? List.of("dispatch", "accept") : List.of();
+        List<String> likely = takesIt ? List.of("accept", "resume") : others;
+        return Stream.concat(likely.stream(), Stream.of("resolve", "restore"))
+                .filter(offered::contains)
+                .findFirst()
+                .orElse("");
     }
 
     private static List<String> actions(StaffUser user, Ticket ticket, TicketService.Outlook outlook) {

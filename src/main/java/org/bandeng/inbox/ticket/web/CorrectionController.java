@@ -15,6 +15,7 @@ import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.LearnedTurnList;
 import org.bandeng.inbox.TicketActions;
+import org.bandeng.nlu.Gist;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketCorrections;
 import org.bandeng.ticket.TicketNumber;
@@ -130,6 +131,15 @@ class CorrectionController {
                         form.number("version"),
                         form.text("words", Ticket.MAX_SUMMARY_LENGTH),
                         form.user().id())
+                .as(ticketActions::refreshPagesAfter)
+                .map(TicketController::redirectTo);
+    }
+
+    @PostMapping("/inbox/tickets/{number}/gist")
+    Mono<String> editGist(@PathVariable TicketNumber number, Form form) {
+        String gist = form.optional("gist", Gist.MAX_LENGTH).replaceAll("\\s+", " ");
+        return ticketCorrections
+                .editGist(number, form.number("version"), gist, form.user().id())
                 .as(ticketActions::refreshPagesAfter)
                 .map(TicketController::redirectTo);
     }

@@ -9,6 +9,7 @@ import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.web.ThreadLine;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketGists;
 import org.bandeng.ticket.TicketPanel;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.appointment.VisitClashes;
@@ -28,6 +29,7 @@ class FactsSection implements TicketPageSection {
     private final Attachments attachments;
     private final CorrectionOptions corrections;
     private final Times times;
+    private final TicketGists gists;
     private final List<TicketPanel> panels;
     private final VisitClashes clashes;
     private final TicketQueries lists;
@@ -36,6 +38,7 @@ class FactsSection implements TicketPageSection {
     @Override
     public void populate(StaffUser user, TicketVisibility visibility, Ticket ticket, Model model) {
         model.addAttribute("ticket", visibility.mask(ticket))
+                .addAttribute("gist", gists.of(visibility.mask(ticket)))
                 .addAttribute("details", lists.details(List.of(ticket)).next())
                 .addAttribute("opened", times.show(ticket.openedAt()))
                 .addAttribute("due", formatter.due(ticket))

@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.account.web.Uploads;
 import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
@@ -15,19 +16,25 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.RegisterLookup;
 import org.bandeng.inbox.TicketActions;
+import org.bandeng.media.MediaService;
+import org.bandeng.media.MediaSource;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
+import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.chat.FormDangers;
 import org.bandeng.ticket.chat.TypedPlace;
 import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.staff.Mentions;
 import org.bandeng.ui.Form;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.codec.multipart.FilePart;
 import org.springframework.stereotype.Controller;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.ui.Model;
@@ -36,6 +43,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RequestPart;
 import org.springframework.web.bind.annotation.ResponseBody;
 import reactor.core.publisher.Mono;
 
@@ -57,6 +65,8 @@ class StaffReportController {
     private final CorrectionOptions corrections;
     private final PlaceRepository places;
     private final PublishedDialogs dialogs;
+    private final MediaService media;
+    private final Attachments attachments;
     private final Clock clock;
 
     @GetMapping("/inbox/report")
@@ -101,11 +111,11 @@ class StaffReportController {
 
     /** Opens a ticket. If validation fails, shows the form again with the entered values. */
     @PostMapping("/inbox/report")
-    Mono<String> open(Form form, Model model) {
+    Mono<String> open(@RequestPart(required = false) @Nullable FilePart picture, Form form, Model model) {
         return checkUrgency(form, model)
                 .flatMap(urgent -> places.directory()
                         .map(directory -> placeOf(form, urgent, directory, model))
-                        .flatMap(where -> open(form, where, urgent, reporter(form))))
+                        .flatMap(where -> open(form, where, urgent, reporter(form), Uploads.chosen(picture))))
                 .onErrorResume(
                         ValidationException.class,
                         rejected -> Mono.just(page(form, model.addAttribute("problem", rejected.code()))));
@@ -145,11 +155,12 @@ class StaffReportController {
     @PostMapping("/inbox/residents/{id}/tickets")
     Mono<String> openFor(@PathVariable long id, Form form, Model model) {
         return checkUrgency(form, model)
-                .flatMap(urgent ->
-                        open(form, form.optional("place", MAX_TEXT_LENGTH), urgent, Mono.just(new ResidentId(id))));
+                .flatMap(urgent -> open(
+                        form, form.optional("place", MAX_TEXT_LENGTH), urgent, Mono.just(new ResidentId(id)), null));
     }
 
-    private Mono<String> open(Form form, String typedPlace, boolean urgent, Mono<ResidentId> reporter) {
+    private Mono<String> open(
+            Form form, String typedPlace, boolean urgent, Mono<ResidentId> reporter, @Nullable FilePart picture) {
         String words = Mentions.requireNone(form.optional("words", MAX_TEXT_LENGTH));
         String where = Mentions.requireNone(typedPlace);
         ValidationException.require(form.has("category") && !words.isEmpty() && !where.isEmpty(), "incomplete", "");
@@ -165,9 +176,17 @@ class StaffReportController {
                 })
                 .flatMap(ticket ->
                         ticketService.open(ticket, Actor.staff(form.user().id())))
+                .delayUntil(ticket -> attach(picture, ticket))
                 .as(transaction::transactional)
                 .as(ticketActions::refreshPagesAfter)
                 .map(TicketController::redirectTo);
+    }
+
+    private Mono<Void> attach(@Nullable FilePart picture, Ticket ticket) {
+        return Uploads.readPicture(picture, MediaSource.MAX_BYTES)
+                .flatMap(bytes -> media.storePicture(ticket.resident(), bytes))
+                .flatMap(id -> attachments.addReportPicture(
+                        ticket.resident(), ticket.id().value(), id));
     }
 
     /** Returns the caller, or the staff member if no caller was entered. */
@@ -181,7 +200,7 @@ class StaffReportController {
                         form.scope().isEverywhere())
                 : staff.find(form.user().id())
                         .mapNotNull(StaffMember::weChat)
-                        .switchIfEmpty(
-                                Mono.defer(() -> phoneContacts.add(form.user().displayName(), "")));
+                        .switchIfEmpty(Mono.defer(
+                                () -> phoneContacts.addInsider(form.user().displayName())));
     }
 }

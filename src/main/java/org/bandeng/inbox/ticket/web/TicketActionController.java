@@ -10,6 +10,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.Coded;
 import org.bandeng.data.ValidationException;
+import org.bandeng.inbox.QueueCompletion;
 import org.bandeng.inbox.StaffReplyService;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.media.MediaSource;
@@ -51,6 +52,7 @@ class TicketActionController {
     private final StaffReplyService replies;
     private final PublishedDialogs dialogs;
     private final Clock clock;
+    private final QueueCompletion completion;
     private final TicketService service;
     private final NotificationService notifications;
 
@@ -85,6 +87,24 @@ class TicketActionController {
         Actor actor = Actor.staff(form.user().id());
         return service.change(number, TicketCommand.of(TicketAction.NOTE, actor, note))
                 .as(ticketActions::refreshPagesAfter)
+                .map(TicketController::redirectTo);
+    }
+
+    @PostMapping("/inbox/tickets/{number}/discard")
+    Mono<String> discard(@PathVariable TicketNumber number, Form form) {
+        return tickets.byNumber(number)
+                .flatMap(ticket -> ticketActions.discard(
+                        ticket, form.number("version"), form.user().id()))
+                .as(ticketActions::refreshPagesAfter)
+                .map(TicketController::redirectTo);
+    }
+
+    /** Takes an ended ticket out of the queue. */
+    @PostMapping("/inbox/tickets/{number}/done")
+    Mono<String> complete(@PathVariable TicketNumber number, Form form) {
+        return tickets.byNumber(number)
+                .delayUntil(ticket -> completion.completeEnded(
+                        ticket, form.number("version"), form.user().id()))
                 .map(TicketController::redirectTo);
     }
 

@@ -1,13 +1,18 @@
 package org.bandeng.inbox.ticket.web;
 
+import java.time.Clock;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.TypedNumber;
+import org.bandeng.community.PlaceRepository;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.TicketActions;
+import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Labels;
 import org.bandeng.ticket.MergeOrder;
 import org.bandeng.ticket.NewTicket;
@@ -46,6 +51,10 @@ class TicketRelationController {
     private final SurveyService surveys;
     private final CorrectionOptions corrections;
     private final FormDangers dangers;
+    private final Attachments attachments;
+    private final PlaceRepository places;
+    private final PublishedDialogs dialogs;
+    private final Clock clock;
     private final TransactionalOperator transaction;
 
     @PostMapping("/merge")
@@ -92,26 +101,36 @@ class TicketRelationController {
                 .thenReturn("redirect:/inbox/tickets/" + number);
     }
 
-    /** Splits off a second ticket with the same place and resident. */
+    /** Splits off a second ticket with the same place, resident and pictures. Its own words and category decide how pressing it is. */
     @PostMapping("/split")
     Mono<String> split(@PathVariable TicketNumber number, Form form) {
         String words = Mentions.requireNone(form.text("words", MAX_TEXT_LENGTH));
         String category = form.value("category");
         String title = corrections.titleOf(category);
-        return tickets.byNumber(number)
-                .zipWith(
-                        dangers.alarmIn(words).hasElement(),
-                        (first, danger) -> new NewTicket(
-                                first.resident(),
-                                category,
-                                title,
-                                words,
-                                words,
-                                first.place(),
-                                first.placeText(),
-                                first.urgent() || danger))
-                .flatMap(second ->
-                        showAfter(relations.split(number, second, form.user().id())));
+        return showAfter(tickets.byNumber(number)
+                .flatMap(first -> dangers.alarmIn(words)
+                        .hasElement()
+                        .zipWith(
+                                places.directory(),
+                                (danger, directory) -> new NewTicket(
+                                        first.resident(),
+                                        category,
+                                        title,
+                                        words,
+                                        words,
+                                        first.place(),
+                                        first.placeText(),
+                                        danger || category.equals("emergency"),
+                                        dialogs.release().cannotWait(words, directory, LocalDate.now(clock))))
+                        .flatMap(second ->
+                                relations.split(number, second, form.user().id()))
+                        .delayUntil(second -> form.has("without-pictures")
+                                ? Mono.empty()
+                                : attachments.copyReportPictures(
+                                        first.resident(),
+                                        first.id().value(),
+                                        second.id().value())))
+                .as(transaction::transactional));
     }
 
     @PostMapping("/tags")

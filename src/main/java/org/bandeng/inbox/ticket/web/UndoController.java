@@ -74,6 +74,8 @@ class UndoController {
                                 .withLevel(before.level()));
             case RESOLVE ->
                 ticketActions.refreshPagesAfter(service.undoResolution(now.number(), now.version(), user.id()));
+            case WITHDRAW ->
+                ticketActions.change(now.number(), now.version(), TicketCommand.of(TicketAction.RESTORE, who, ""));
             default -> ticketActions.change(now.number(), now.version(), undoCommand(TicketAction.RESUME, who));
         };
     }

@@ -32,7 +32,7 @@ final class UndoPolicy {
         return Optional.of(history)
                 .filter(events -> events.size() > 1)
                 .map(events -> events.get(events.size() - 1))
-                .filter(event -> UNDOABLE_ACTIONS.contains(event.action())
+                .filter(event -> (UNDOABLE_ACTIONS.contains(event.action()) || event.cause() == ChangeReason.DISCARDED)
                         && event.cause() != ChangeReason.UNDONE
                         && event.cause() != ChangeReason.NO_DANGER
                         && user.id().equals(event.actor().staff())

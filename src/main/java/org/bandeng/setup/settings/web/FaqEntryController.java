@@ -82,7 +82,7 @@ class FaqEntryController {
                                     text,
                                     form.user().id()));
                 })
-                .thenReturn("redirect:/inbox/faq" + (form.has("from") ? "/unanswered" : "") + "?said=saved")
+                .thenReturn("redirect:/inbox/faq?said=saved" + (form.has("from") ? "&from=unanswered" : ""))
                 .onErrorResume(ProblemsException.class, broken -> {
                     model.addAttribute("problems", broken.problems());
                     return Mono.just(REVIEW);

@@ -8,14 +8,17 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.account.StaffUser;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.publishing.DialogPublisher;
 import org.bandeng.publishing.DialogVersionRepository;
 import org.bandeng.setup.settings.SettingsForm;
 import org.bandeng.setup.settings.Table;
+import org.bandeng.ui.CategoryNames;
 import org.bandeng.ui.Form;
 import org.bandeng.yaml.ProblemsException;
 import org.springframework.context.MessageSource;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -37,6 +40,8 @@ class SettingsController {
     private final List<SettingsForm> forms;
     private final DialogVersionRepository versions;
     private final MessageSource messages;
+    private final CategoryNames categories;
+    private final UnansweredSection unanswered;
     private final FormerAnswerController formerAnswers;
 
     /** The description of a row that a change adds or removes. */
@@ -47,7 +52,17 @@ class SettingsController {
 
     @GetMapping
     Mono<String> page(
-            @PathVariable String name, @RequestParam(defaultValue = "0") long version, Locale language, Model model) {
+            @AuthenticationPrincipal StaffUser user,
+            @PathVariable String name,
+            @RequestParam(defaultValue = "0") long version,
+            Locale language,
+            Model model) {
+        // The preview of an earlier version must stand at the top.
+        Mono<Void> first = name.equals("faq") && version == 0 ? unanswered.populate(user, model) : Mono.empty();
+        return first.then(page(name, version, language, model));
+    }
+
+    private Mono<String> page(String name, long version, Locale language, Model model) {
         return named(name).flatMap(settings -> page(settings, version, language, model));
     }
 
@@ -158,7 +173,7 @@ class SettingsController {
     }
 
     private UnaryOperator<String> texts(Locale language) {
-        return key -> String.valueOf(messages.getMessage(key, null, key, language));
+        return key -> String.valueOf(messages.getMessage(key, null, categories.of(key, language), language));
     }
 
     /** {@code /inbox/rules} is an earlier address of the routing page. */

@@ -1,0 +1,88 @@
+package org.bandeng.ticket;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.EnglishText;
+import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Scripts;
+import org.bandeng.nlu.Gist;
+import org.bandeng.nlu.danger.DangerSigns;
+import org.bandeng.nlu.danger.EnglishSigns;
+import org.bandeng.publishing.DialogRelease;
+import org.bandeng.publishing.EnglishCategories;
+import org.bandeng.publishing.PublishedDialogs;
+import org.springframework.stereotype.Component;
+
+/** Gives tickets their gist. It is picked whenever it is shown, so it follows every correction, erasure and mask of the text. */
+@Component
+@RequiredArgsConstructor
+public class TicketGists {
+
+    /** A salutation speaks for this category as much as anything does. */
+    private static final String CATCH_ALL = "other";
+
+    private static final int LONGEST_LABEL = 6;
+
+    private final PublishedDialogs dialogs;
+
+    /** Returns what staff have written, else the summary's {@link Gist}; empty if the ticket has no words. */
+    public String of(Ticket ticket) {
+        return ticket.gist().isEmpty() ? picked(ticket) : ticket.gist();
+    }
+
+    /** Returns the gist for a colleague's template message. Empty if the category says more, as it does beside English words. */
+    public Optional<String> forTemplate(Ticket ticket) {
+        // A template message shows on a locked screen.
+        boolean discreet = Confidentiality.of(dialogs.scripts()).covers(ticket) || PersonalAlarms.tellsOfHarm(ticket);
+        boolean unfit = ticket.gist().isEmpty() && (discreet || EnglishText.isIn(ticket.summary()));
+        return unfit ? Optional.empty() : Optional.of(of(ticket)).filter(gist -> !gist.isEmpty());
+    }
+
+    /** Neither a script's label, such as 咨询：, nor a correction of the place says what is wrong. */
+    private String picked(Ticket ticket) {
+        String summary = TicketCorrections.withoutCorrectedPlace(ticket).replace(TicketCorrections.CORRECTION, "");
+        int start = ticket.words().isEmpty() ? -1 : summary.indexOf("：" + ticket.words());
+        String report = start <= LONGEST_LABEL ? summary.substring(start + 1) : summary;
+        boolean moved = !TicketCorrections.withoutCorrectedPlace(ticket).equals(ticket.summary());
+        return pick(
+                moved ? Gist.withoutDoors(report) : report,
+                ticket.placeText(),
+                ticket.category(),
+                ticket.urgent(),
+                dialogs.release());
+    }
+
+    /** Returns the gist of a report. That of an emergency names the danger. */
+    public static String pick(String report, String place, String category, boolean urgent, DialogRelease release) {
+        boolean english = EnglishText.isIn(report);
+        Function<String, Map<String, Double>> model = english
+                ? EnglishCategories.of(release.scripts())::probabilities
+                : release.understanding()::categoriesByCharacters;
+        Predicate<String> tellsOfDanger = english ? EnglishSigns::isMentionedIn : DangerSigns::mayTellOfHarm;
+        return Gist.of(
+                report,
+                place,
+                passage -> urgent && tellsOfDanger.test(passage)
+                        ? 1
+                        : evidence(passage, model.apply(passage), category, release.scripts()));
+    }
+
+    /**
+     * A clear sign of any concrete problem counts too, because the category may be wrong or say nothing. Words for a fault count
+     * double, because a clause that only names the thing also speaks for the category.
+     */
+    private static double evidence(
+            String passage, Map<String, Double> probabilities, String category, Scripts scripts) {
+        double own = category.equals(CATCH_ALL) ? 0 : probabilities.getOrDefault(category, 0.0);
+        double any = scripts.ticketScripts().stream()
+                .filter(Script::isConcrete)
+                .mapToDouble(script -> probabilities.getOrDefault(script.name(), 0.0))
+                .max()
+                .orElse(0);
+        return (own + any * any) * (AnswerPatterns.describesProblem(passage) ? 0.5 : 0.25);
+    }
+}

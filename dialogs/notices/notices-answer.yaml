@@ -49,12 +49,12 @@ ask-unit: 是几单元？告诉我就能补上。
 go-ahead: 您好，您请讲。
 
 # 哪一类都不像的话，交给工作人员看。居民写的不是中文时，再加上英文的那句。
-passed-on: 这句话我没看明白，已经记下，转给工作人员了，他们看到后会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。
+passed-on: 这句话我没看明白，已经记下，转给工作人员了，有需要他们会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。
 # 同一条回复里还要问有没有危险时，电话在那句里说。
 passed-on-brief: 您的话已经转给工作人员。
 # 拿不准居民要办什么，话记到单上以后加上这句。
 passed-on-too: 也转给工作人员了。
-passed-on-english: "I did not understand that, so I have passed your message to our staff. They will reply here. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police)."
+passed-on-english: "I did not understand that, so I have passed your message to our staff. They will reply here if needed. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police)."
 # 不是中文的话报了危险，在急救话术后面加上这句。
 alarm-english: "Get to safety and call now: 119 (fire), 120 (ambulance) or 110 (police). Our staff can read what you write here. Please tell them your building, unit and flat."
 

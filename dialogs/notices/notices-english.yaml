@@ -19,7 +19,7 @@ english-emergency-unaccepted: |-
   Sorry, none of our staff has taken ticket {ticket.number} yet. We keep trying, but do not wait for us.
   Our duty phone is {phone}.
 english-passed-on: I have asked our staff to read this. In an emergency, call 119 (fire), 120 (ambulance) or 110 (police).
-english-passed-on-too: Our staff will read it and answer you here.
+english-passed-on-too: Our staff will read it and answer you here if needed.
 english-with-staff: Our staff can read this. In an emergency, do not wait for them, but call 119 (fire), 120 (ambulance) or 110 (police).
 english-passed-to-staff: Our staff can read this, and will answer here.
 english-still-with-staff: We have your messages. Our staff have not been able to answer yet.

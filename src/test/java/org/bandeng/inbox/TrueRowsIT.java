@@ -59,6 +59,15 @@ class TrueRowsIT extends TownStories {
     }
 
     @Test
+    void aClerkWhoResolvesHasNotAcceptedTheJob() throws Exception {
+        String path = path(auntLi.reports("3号楼2单元楼道灯坏了"));
+
+        sends(path, "/resolve", "outcome=fixed", "note=换了灯泡");
+
+        assertThat(page(path).select(".history-what").eachText()).contains("办结").doesNotContain("接单");
+    }
+
+    @Test
     void aBuildingIsNotFoundInALongerNumber() throws Exception {
         TicketNumber second = auntLi.reports("2号楼1单元楼道灯坏了");
         TestResident.of(program).reports("12号楼1单元门口垃圾没人清");

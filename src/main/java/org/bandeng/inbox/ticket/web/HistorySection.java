@@ -78,9 +78,17 @@ class HistorySection implements TicketPageSection {
 
     private List<Step> steps(List<TicketEvent> history, Map<StaffId, String> names) {
         return history.stream()
+                .filter(event -> !acceptsOnlyToResolve(event))
                 .map(event -> new Step(
                         event, name(event.actor(), names), times.show(event.at()), to(event, names), until(event)))
                 .toList();
+    }
+
+    /** A clerk who resolves a repairer's unaccepted job passes through this state, but has not accepted the job. */
+    private static boolean acceptsOnlyToResolve(TicketEvent event) {
+        return event.action() == TicketAction.ACCEPT
+                && event.isPrivate()
+                && !Objects.equals(event.actor().staff(), event.ticket().assignee());
     }
 
     private static String to(TicketEvent event, Map<StaffId, String> names) {

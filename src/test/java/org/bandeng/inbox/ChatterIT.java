@@ -42,6 +42,14 @@ class ChatterIT extends TownStories {
     }
 
     @Test
+    void chatterWithWordsOfHarmIsNoRequestForAPerson() throws Exception {
+        Stream.of("请给我孙女投一票，编号18，谢谢", "帮我砍一刀，就差你了", "我孙子考了第一名", "夕阳无限好，只是近黄昏")
+                .forEach(words -> TestResident.of(program).says(words));
+
+        assertThat(reasons()).contains("PASSED_ON").doesNotContain("WAITING");
+    }
+
+    @Test
     void askingForAPersonLiftsPassedOnWords() throws Exception {
         auntLi.says(CHATTER);
         auntLi.says("转人工");

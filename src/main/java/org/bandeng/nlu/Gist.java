@@ -40,7 +40,7 @@ public final class Gist {
                     + "(?:%s{1,3}[层楼](?![道梯]))?(?:[0-9]{3,4}室?(?![0-9]))?的?".formatted(ChineseNumerals.NUMBER));
 
     private static final Pattern AT_BUILDING = Pattern.compile("[上前后里顶道]|下(?!水)");
-    private static final Pattern NUMBER = Pattern.compile("[0-9]+|[一二三四五六七八九十]+");
+    private static final Pattern NUMBER = Pattern.compile(ChineseNumerals.NUMBER + "+");
     private static final Pattern ENGLISH_DOOR =
             Pattern.compile("(?i)(?:\\b(?:in|at|of) )?(?:\\b(?:building|block|unit|room|flat) \\d+\\b[, ]*)+");
 

@@ -34,7 +34,7 @@ public class QueueCompletion {
     private final TransactionalOperator transaction;
 
     /**
-     * Ends whatever keeps a conversation in the queue, apart from mentions and from messages that staff must deliver.
+     * Takes a conversation out of the queue and hands it back to the bot. Its mentions and home visits stay.
      *
      * @param seen the conversation's last message when the user read it
      * @return fails with a {@link ValidationException} if the resident has written since, or the user may not read their last words

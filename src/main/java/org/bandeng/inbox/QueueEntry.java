@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param mark the rating from 1 to 5; null if not rated
  * @param complained whether a complaint waits for a reaction, whatever the reason of the row
  * @param untranscribed whether the conversation with staff has a voice message without a transcript
- * @param waits whether the resident waits for a person, whatever the reason of the row
- * @param passedOn whether words wait that the bot only passed on, whatever the reason of the row
+ * @param waits whether the resident waits for a person; {@code reason} may be a graver one
+ * @param passedOn whether the bot has passed words on that nobody has answered; {@code reason} may be a graver one
  * @param hasMoreWords whether a conversation has waiting messages besides the one in its title
  * @param lastMessageId the conversation's last message when the row was read
  */

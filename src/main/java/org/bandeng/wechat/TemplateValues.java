@@ -12,8 +12,8 @@ import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.wechat.TemplateField.Kind;
 
 /**
- * Fills the fields of a template. Offices choose their own templates, so the label and a ticket's gist and place are put in here, whatever
- * {@code templates.yaml} says. Pure.
+ * Fills the fields of a template. Offices choose their own templates, which may lack the label, the gist or the place. So this class
+ * adds them. Pure.
  *
  * @param facts the value of each placeholder; empty if there is none
  * @param needsPlace whether the place is added if no field has it

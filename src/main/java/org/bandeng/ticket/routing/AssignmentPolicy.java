@@ -339,7 +339,7 @@ public record AssignmentPolicy(
         boolean emergency = criteria.urgent() && !criteria.today();
         return rules().titles(level, criteria, reach).stream()
                 .map(equals -> roles.onDutyFor(equals, reach, place, directory, deadlines.calendar(), local()).stream()
-                        // Whoever has raised the alarm may be the one who needs help.
+                        // A colleague who raises an alarm may need help, so they are not sent to it.
                         .filter(member -> !(emergency && criteria.isReportedBy(member)))
                         .map(StaffMember::id)
                         .toList())

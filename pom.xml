@@ -68,7 +68,6 @@
     <htmx.version>2.0.10</htmx.version>
     <tabler.version>1.4.0</tabler.version>
     <codemirror.version>5.65.19</codemirror.version>
-    <uplot.version>1.6.30</uplot.version>
     <axe-core.version>4.10.2</axe-core.version>
     <wxjava.version>4.7.0</wxjava.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
@@ -368,12 +367,6 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>htmx.org</artifactId>
       <version>${htmx.version}</version>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>uplot</artifactId>
-      <version>${uplot.version}</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -8,12 +8,15 @@
       <c:layout/>
       <c:barChart>
         <c:barDir th:attr="val=${chart.upright ? 'col' : 'bar'}"/><c:grouping val="clustered"/><c:varyColors val="0"/>
-        <c:ser>
-          <c:idx val="0"/><c:order val="0"/><c:tx><c:v th:text="${chart.name}"/></c:tx>
-          <c:spPr><a:solidFill><a:srgbClr val="2F6F4F"/></a:solidFill></c:spPr><c:invertIfNegative val="0"/>
-          <c:dLbls><c:numFmt formatCode="0;;" sourceLinked="0"/><c:dLblPos val="outEnd"/><c:showLegendKey val="0"/><c:showVal val="1"/><c:showCatName val="0"/><c:showSerName val="0"/><c:showPercent val="0"/><c:showBubbleSize val="0"/></c:dLbls>
+        <c:ser th:each="name, series : ${chart.series}">
+          <c:idx th:attr="val=${series.index}"/><c:order th:attr="val=${series.index}"/><c:tx><c:v th:text="${name}"/></c:tx>
+          <c:spPr><a:solidFill><a:srgbClr th:attr="val=${series.first ? '2F6F4F' : 'D9762B'}"/></a:solidFill></c:spPr><c:invertIfNegative val="0"/>
+          <c:dLbls><c:numFmt formatCode="0;;" sourceLinked="0"/>
+            <!--/* In the colour and size of their bars, the values of two neighbours do not read as one number. */-->
+            <c:txPr th:if="${chart.series.size() > 1}"><a:bodyPr/><a:lstStyle/><a:p><a:pPr><a:defRPr sz="600"><a:solidFill><a:srgbClr th:attr="val=${series.first ? '2F6F4F' : 'B85A12'}"/></a:solidFill></a:defRPr></a:pPr></a:p></c:txPr>
+            <c:dLblPos val="outEnd"/><c:showLegendKey val="0"/><c:showVal val="1"/><c:showCatName val="0"/><c:showSerName val="0"/><c:showPercent val="0"/><c:showBubbleSize val="0"/></c:dLbls>
           <c:cat><c:strLit><c:ptCount th:attr="val=${chart.bars.size()}"/><c:pt th:each="bar, i : ${chart.bars}" th:attr="idx=${i.index}"><c:v th:text="${bar.label}"/></c:pt></c:strLit></c:cat>
-          <c:val><c:numLit><c:formatCode>General</c:formatCode><c:ptCount th:attr="val=${chart.bars.size()}"/><c:pt th:each="bar, i : ${chart.bars}" th:attr="idx=${i.index}"><c:v th:text="${bar.value}"/></c:pt></c:numLit></c:val>
+          <c:val><c:numLit><c:formatCode>General</c:formatCode><c:ptCount th:attr="val=${chart.bars.size()}"/><c:pt th:each="bar, i : ${chart.bars}" th:attr="idx=${i.index}"><c:v th:text="${bar.values[series.index].size}"/></c:pt></c:numLit></c:val>
         </c:ser>
         <c:gapWidth val="60"/><c:axId val="1"/><c:axId val="2"/>
       </c:barChart>
@@ -30,6 +33,7 @@
       </c:valAx>
       <c:spPr><a:noFill/></c:spPr>
     </c:plotArea>
+    <c:legend th:if="${chart.series.size() > 1}"><c:legendPos val="t"/><c:overlay val="0"/></c:legend>
     <c:plotVisOnly val="1"/>
   </c:chart>
   <c:spPr><a:noFill/><a:ln><a:noFill/></a:ln></c:spPr>

@@ -21,8 +21,9 @@
       <w:tr><w:trPr><w:cantSplit/></w:trPr>
         <w:tc th:each="tile : ${block.tiles}"><w:tcPr><w:tcW th:attr="'w:w'=${9000 / block.tiles.size()}" w:type="dxa"/><w:shd w:val="clear" w:color="auto" w:fill="E8F2EC"/></w:tcPr>
           <w:p th:replace="~{parts :: paragraph('Label', ${tile.label})}"/>
-          <w:p th:replace="~{parts :: paragraph('Figure', ${tile.value})}"/>
-          <th:block th:unless="${tile.remark.isEmpty()}"><w:p th:replace="~{parts :: paragraph('Label', ${tile.remark})}"/></th:block></w:tc></w:tr></w:tbl>
+          <w:p th:replace="~{parts :: paragraph('Figure', ${tile.value.text})}"/>
+          <th:block th:unless="${tile.value.counts.isEmpty()}"><w:p th:replace="~{parts :: paragraph('Label', ${tile.value.fraction()})}"/></th:block>
+          <th:block th:unless="${tile.beforeLabel.isEmpty()}"><w:p th:replace="~{parts :: paragraph('Label', |${tile.beforeLabel} ${tile.before.plain()}|)}"/></th:block></w:tc></w:tr></w:tbl>
 
     <w:p th:case="'chart'"><w:r><w:drawing><wp:inline>
       <wp:extent cx="5715000" th:attr="cy=${block.upright ? 1900000 : 250000 + 270000 * block.bars.size()}"/>
@@ -37,7 +38,8 @@
         <w:tc th:each="name, i : ${block.header}"><w:tcPr><w:tcW th:attr="'w:w'=${block.widths.get(i.index) * 90}" w:type="dxa"/><w:shd w:val="clear" w:color="auto" w:fill="E8F2EC"/><w:vAlign w:val="center"/></w:tcPr>
           <w:p><w:pPr><w:pStyle w:val="Cell"/><w:keepNext/></w:pPr><w:r><w:rPr><w:b/></w:rPr><w:t th:text="${name}"/></w:r></w:p></w:tc></w:tr>
       <w:tr th:each="row : ${block.rows}"><w:trPr><w:cantSplit/></w:trPr>
-        <w:tc th:each="cell, i : ${row}"><w:tcPr><w:tcW th:attr="'w:w'=${block.widths.get(i.index) * 90}" w:type="dxa"/><w:vAlign w:val="center"/></w:tcPr><w:p th:replace="~{parts :: paragraph('Cell', ${cell})}"/></w:tc></w:tr></w:tbl>
+        <w:tc th:each="cell, i : ${row}"><w:tcPr><w:tcW th:attr="'w:w'=${block.widths.get(i.index) * 90}" w:type="dxa"/><w:vAlign w:val="center"/></w:tcPr><w:p th:replace="~{parts :: paragraph('Cell', ${cell.text})}"/>
+          <th:block th:unless="${cell.counts.isEmpty()}"><w:p th:replace="~{parts :: paragraph('Label', ${cell.fraction()})}"/></th:block></w:tc></w:tr></w:tbl>
 
     <!--/* The page has the same shades. */-->
     <w:tbl th:case="'buildings'" th:with="shades=${ {'F1F3F2', 'FBEEDD', 'F6D9B8', 'F2BE87', 'E99B55', 'E08438'} }">
@@ -45,7 +47,7 @@
       <w:tr th:each="row : ${block.rows(6)}"><w:trPr><w:cantSplit/></w:trPr>
         <w:tc th:each="building : ${row}"><w:tcPr><w:tcW w:w="1500" w:type="dxa"/><w:shd w:val="clear" w:color="auto" th:attr="'w:fill'=${shades[building.heat]}"/></w:tcPr>
           <w:p th:replace="~{parts :: paragraph('Label', ${building.name})}"/>
-          <w:p><w:pPr><w:pStyle w:val="Cell"/></w:pPr><w:r><w:rPr><w:b/></w:rPr><w:t th:text="${building.count}"/></w:r></w:p></w:tc>
+          <w:p><w:pPr><w:pStyle w:val="Cell"/></w:pPr><w:r><w:rPr><w:b/></w:rPr><w:t th:text="${building.count.text}"/></w:r></w:p></w:tc>
         <w:tc th:each="gap : ${#numbers.sequence(1, 6)}" th:if="${gap > row.size()}"><w:tcPr><w:tcW w:w="1500" w:type="dxa"/></w:tcPr><w:p/></w:tc></w:tr></w:tbl>
 
     <th:block th:case="'case'">

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.bandeng.activity.Activity;
 import org.bandeng.activity.ActivityStatistics.Digest;
 import org.bandeng.nlu.privacy.PersonalData;
-import org.bandeng.reporting.WorkReport.Block;
-import org.bandeng.reporting.WorkReport.Caption;
-import org.bandeng.reporting.WorkReport.Paragraph;
-import org.bandeng.reporting.WorkReport.Table;
+import org.bandeng.reporting.Block.Caption;
+import org.bandeng.reporting.Block.Cell;
+import org.bandeng.reporting.Block.Paragraph;
+import org.bandeng.reporting.Block.Table;
 import org.bandeng.ticket.volunteer.VolunteerCounts;
 
 /** The report's section on service days, collections, duty lists and volunteers. */
@@ -48,10 +48,10 @@ record NeighbourlyWork(List<Digest> activities, VolunteerCounts volunteers) {
 
     private List<Block> table(
             ReportWording words, Activity.Kind kind, List<String> columns, Function<Digest, Stream<Object>> cells) {
-        List<List<String>> rows = activities.stream()
+        List<List<Cell>> rows = activities.stream()
                 .filter(each -> each.kind() == kind)
                 .map(each -> Stream.concat(Stream.of(PersonalData.redact(each.title())), cells.apply(each))
-                        .map(String::valueOf)
+                        .map(Cell::of)
                         .toList())
                 .toList();
         List<String> header = Stream.concat(Stream.of("name"), columns.stream())

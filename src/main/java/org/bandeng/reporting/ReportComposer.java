@@ -2,49 +2,66 @@ package org.bandeng.reporting;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.NaturalOrder;
 import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.nlu.privacy.PersonalData;
-import org.bandeng.reporting.WorkReport.Bar;
-import org.bandeng.reporting.WorkReport.Block;
-import org.bandeng.reporting.WorkReport.Building;
-import org.bandeng.reporting.WorkReport.Buildings;
-import org.bandeng.reporting.WorkReport.Caption;
-import org.bandeng.reporting.WorkReport.Chart;
-import org.bandeng.reporting.WorkReport.Heading;
-import org.bandeng.reporting.WorkReport.Note;
-import org.bandeng.reporting.WorkReport.Paragraph;
-import org.bandeng.reporting.WorkReport.Photo;
-import org.bandeng.reporting.WorkReport.Table;
-import org.bandeng.reporting.WorkReport.Tile;
-import org.bandeng.reporting.WorkReport.Tiles;
+import org.bandeng.reporting.Block.Bar;
+import org.bandeng.reporting.Block.Buildings;
+import org.bandeng.reporting.Block.Caption;
+import org.bandeng.reporting.Block.Cell;
+import org.bandeng.reporting.Block.Chart;
+import org.bandeng.reporting.Block.Heading;
+import org.bandeng.reporting.Block.Note;
+import org.bandeng.reporting.Block.Paragraph;
+import org.bandeng.reporting.Block.Photo;
+import org.bandeng.reporting.Block.Table;
+import org.bandeng.reporting.Block.Tile;
+import org.bandeng.reporting.Block.Tiles;
+import org.bandeng.ticket.search.Dimension;
+import org.bandeng.ticket.search.Figure;
 import org.bandeng.ticket.search.TicketTimes;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicStatistics;
 import org.bandeng.visit.VisitCounts;
 
 /** Writes one report, section by section. A section with nothing to tell is left out. */
-@RequiredArgsConstructor
 final class ReportComposer {
 
     private static final int MAX_BARS = 8;
     private static final int LEADING_CATEGORIES = 3;
 
+    /** More buildings than these would fill pages with zeros. */
+    private static final int MAX_BUILDINGS = 120;
+
+    private static final int MAX_NUMBERS = 3;
+
     private final ReportData data;
     private final ReportWording words;
     private final List<Block> blocks = new ArrayList<>();
+    private final FigureBlocks shared;
+    private final Figures figures;
     private int sections;
+
+    ReportComposer(ReportData data, ReportWording words) {
+        this.data = data;
+        this.words = words;
+        this.shared = new FigureBlocks(words);
+        this.figures = data.figures();
+    }
 
     WorkReport compose() {
         overview();
         categories();
         places();
         repeated();
+        ratings();
         topics();
         neighbours();
         visits();
@@ -60,51 +77,40 @@ final class ReportComposer {
 
     private void overview() {
         section("overview");
-        Summary now = data.tickets().total();
-        Summary was = data.previous();
-        blocks.add(new Paragraph(lead(now, was)));
+        Group total = figures.total();
+        blocks.add(new Paragraph(lead(total)));
         if (!data.scope().isEverywhere()) {
             blocks.add(new Note(words.own("partial-area")));
         }
         if (!data.period().last().isBefore(data.madeAt().toLocalDate())) {
             blocks.add(new Note(words.own("unfinished", thisPeriod())));
         }
-        blocks.add(new Tiles(List.of(
-                tile("opened", now.opened(), was.opened()),
-                tile("done", words.percent(now.done()), words.percent(was.done())),
-                tile("onTime", words.percent(now.onTime()), words.percent(was.onTime())),
-                tile("satisfied", words.percent(now.satisfied()), words.percent(was.satisfied())),
-                tile("accepted", words.duration(now.untilAccepted()), words.duration(was.untilAccepted())),
-                tile("resolved", words.duration(now.untilResolved()), words.duration(was.untilResolved())))));
-        if (now.opened() > 0) {
-            days();
+        blocks.add(shared.overview(figures, lastPeriod()));
+        if (total.totals().count(Figure.OPENED, Figure.FINISHED) > 0) {
+            chart(shared.timeline(figures));
         }
-        backlog();
+        if (total.count(Figure.OPEN_NOW) > 0) {
+            blocks.add(
+                    new Caption(words.own("backlog", words.time("date", data.madeAt()), total.count(Figure.OPEN_NOW))));
+            blocks.add(shared.backlog(total));
+        }
     }
 
-    private String lead(Summary now, Summary was) {
-        if (now.opened() == 0) {
-            return words.own("lead.none", thisPeriod());
+    private void chart(Chart chart) {
+        blocks.add(new Caption(chart.name()));
+        blocks.add(chart);
+    }
+
+    private String lead(Group total) {
+        List<String> sentences = new ArrayList<>(inflow(total));
+        if (total.count(Figure.FINISHED) > 0) {
+            sentences.add(words.own("lead.finished", thisPeriod(), total.count(Figure.FINISHED)));
         }
-        long change = now.opened() - was.opened();
-        List<String> sentences = new ArrayList<>();
-        String trend = change == 0 ? "lead.same" : change > 0 ? "lead.more" : "lead.fewer";
-        // In an office's first year, the work has not grown from nothing.
-        sentences.add(words.own(
-                isYear() && was.opened() == 0 ? "lead.first" : trend,
-                thisPeriod(),
-                now.opened(),
-                lastPeriod(),
-                Math.abs(change)));
-        sentences.add(
-                words.own(now.open() == 0 ? "lead.all-done" : "lead.done", words.percent(now.done()), now.open()));
-        if (now.satisfied() != null) {
-            sentences.add(words.own("lead.satisfied", words.percent(now.satisfied())));
+        if (total.count(Figure.RATED) > 0) {
+            sentences.add(words.own("lead.satisfied", words.rate(total.cell(Rate.SATISFIED))));
         }
-        List<String> leading = data.tickets().categories().stream()
-                .limit(LEADING_CATEGORIES)
-                .map(group -> words.own(
-                        "counted", words.category(group.key()), group.summary().opened()))
+        List<String> leading = leadingCategories(LEADING_CATEGORIES)
+                .map(group -> words.own("counted", words.category(group.name()), group.count(Figure.OPENED)))
                 .toList();
         if (!leading.isEmpty()) {
             sentences.add(words.own("lead.categories", String.join(words.own("between-items"), leading)));
@@ -112,145 +118,143 @@ final class ReportComposer {
         return words.sentences(sentences);
     }
 
-    private Tile tile(String figure, Object now, Object was) {
-        return new Tile(words.shared("figures." + figure), now.toString(), lastPeriod() + " " + was);
-    }
-
-    private void days() {
-        ReportPeriod period = data.period();
-        Map<LocalDate, Long> days = new Breakdown(data.tickets().all())
-                .byDay(period.first(), period.last(), data.madeAt().getZone());
-        String pattern = isYear() ? "month" : "day-of-" + period.unit().code();
-        Map<String, Long> bars = new LinkedHashMap<>();
-        days.forEach((day, count) -> bars.merge(words.time(pattern, day), count, Long::sum));
-        String name = words.own(isYear() ? "months" : "days");
-        blocks.add(new Caption(name));
-        blocks.add(new Chart(
-                name,
-                true,
-                bars.entrySet().stream()
-                        .map(bar -> new Bar(bar.getKey(), bar.getValue()))
-                        .toList()));
-    }
-
-    private boolean isYear() {
-        return data.period().unit() == ReportPeriod.Unit.YEAR;
-    }
-
-    private void backlog() {
-        long open = data.ages().values().stream().mapToLong(count -> count).sum();
-        if (open > 0) {
-            blocks.add(new Caption(words.own("backlog", words.time("date", data.madeAt()), open)));
-            blocks.add(new Tiles(data.ages().entrySet().stream()
-                    .map(age -> new Tile(
-                            words.shared("figures.age." + age.getKey()),
-                            age.getValue().toString(),
-                            ""))
-                    .toList()));
+    private List<String> inflow(Group total) {
+        long opened = total.count(Figure.OPENED);
+        if (opened == 0) {
+            return List.of(words.own("lead.none", thisPeriod()));
         }
+        long before = figures.previous().count(Figure.OPENED);
+        long open = total.count(Figure.STILL_OPEN);
+        String trend = opened == before ? "lead.same" : opened > before ? "lead.more" : "lead.fewer";
+        // In an office's first year, the work has not grown from nothing.
+        boolean first = data.period().unit() == ReportPeriod.Unit.YEAR && before == 0;
+        return List.of(
+                words.own(first ? "lead.first" : trend, thisPeriod(), opened, lastPeriod(), Math.abs(opened - before)),
+                words.own(open == 0 ? "lead.all-done" : "lead.done", words.rate(total.cell(Rate.DONE)), open));
+    }
+
+    private Stream<Group> leadingCategories(int limit) {
+        return figures.categories().stream()
+                .filter(group -> !group.name().isEmpty() && group.count(Figure.OPENED) > 0)
+                .limit(limit);
     }
 
     private void categories() {
-        List<Breakdown.Group<String>> shown = data.tickets().categories().stream()
-                .map(group -> new Breakdown.Group<>(words.category(group.key()), group.summary()))
-                .toList();
-        if (shown.isEmpty()) {
+        if (figures.categories().stream().allMatch(group -> group.name().isEmpty())) {
             return;
         }
         section("categories");
-        blocks.add(new Chart(
-                words.own("section.categories"),
-                false,
-                shown.stream()
-                        .limit(MAX_BARS)
-                        .map(group -> new Bar(group.key(), group.summary().opened()))
-                        .toList()));
-        List<Breakdown.Group<String>> rows = new ArrayList<>(shown);
-        Summary withheld = data.tickets().withheld();
-        if (withheld.opened() > 0) {
-            rows.add(new Breakdown.Group<>(words.own("withheld"), withheld));
+        List<Bar> bars = leadingCategories(MAX_BARS)
+                .map(group -> new Bar(words.category(group.name()), List.of(group.bar(Figure.OPENED))))
+                .toList();
+        if (!bars.isEmpty()) {
+            blocks.add(
+                    new Chart(words.own("section.categories"), false, List.of(words.shared("figures.opened")), bars));
         }
-        rows.add(new Breakdown.Group<>(words.own("total"), data.tickets().total()));
-        blocks.add(figures(words.shared("inbox.category"), rows));
-    }
-
-    private Table figures(String heading, List<Breakdown.Group<String>> groups) {
-        return new Table(
-                Stream.concat(
-                                Stream.of(heading),
-                                Stream.of("opened", "open", "done", "onTime", "satisfied", "resolved")
-                                        .map(figure -> words.shared("figures." + figure)))
-                        .toList(),
-                List.of(26, 11, 11, 12, 12, 12, 16),
-                groups.stream().map(group -> row(group.key(), group.summary())).toList());
-    }
-
-    private List<String> row(String name, Summary summary) {
-        return List.of(
-                name,
-                String.valueOf(summary.opened()),
-                String.valueOf(summary.open()),
-                words.percent(summary.done()),
-                words.percent(summary.onTime()),
-                words.percent(summary.satisfied()),
-                words.duration(summary.untilResolved()));
+        blocks.add(shared.categories(figures));
     }
 
     private void places() {
-        List<Map.Entry<Place, Long>> buildings = data.tickets().buildings(data.scope());
-        List<Breakdown.Group<String>> grids =
-                data.tickets().shown().byGrid(data.tickets().directory());
-        long most = buildings.stream().mapToLong(Map.Entry::getValue).max().orElse(0);
-        if (most > 0 || !grids.isEmpty()) {
+        Table grids = shared.grids(figures);
+        if (!figures.buildings().isEmpty() || !grids.rows().isEmpty()) {
             section("places");
         }
-        if (most > 0) {
-            buildings(buildings, most);
+        if (!figures.buildings().isEmpty()) {
+            buildings();
         }
-        if (!grids.isEmpty()) {
+        if (!grids.rows().isEmpty()) {
             blocks.add(new Caption(words.shared("figures.byGrid")));
-            blocks.add(figures(words.shared("place.grid"), grids));
+            blocks.add(grids);
         }
     }
 
-    private void buildings(List<Map.Entry<Place, Long>> buildings, long most) {
-        buildings.stream()
-                .collect(Collectors.groupingBy(
-                        each -> data.tickets().directory().compoundOf(each.getKey()),
-                        LinkedHashMap::new,
-                        Collectors.mapping(
-                                each -> new Building(
-                                        each.getKey().name(), each.getValue(), Breakdown.heat(each.getValue(), most)),
-                                Collectors.toList())))
-                .forEach((compound, own) -> {
-                    blocks.add(new Caption(compound.name()));
-                    blocks.add(new Buildings(own));
-                });
-        long elsewhere = data.tickets().all().size()
-                - buildings.stream().mapToLong(Map.Entry::getValue).sum();
+    /** Shows all buildings of the scope in the order of their names. A large area shows only its busiest. */
+    private void buildings() {
+        PlaceDirectory directory = data.tickets().directory();
+        List<Place> busiest = FigureBlocks.busiest(figures, MAX_BUILDINGS);
+        List<Place> all = Stream.concat(
+                        busiest.stream(),
+                        directory.ofKind(Place.Kind.BUILDING).stream()
+                                .filter(each -> data.scope().contains(each.id())))
+                .distinct()
+                .toList();
+        (all.size() <= MAX_BUILDINGS ? all : busiest)
+                .stream()
+                        .sorted(Comparator.comparing(Place::fullName, NaturalOrder::compare))
+                        .collect(Collectors.groupingBy(
+                                directory::compoundOf,
+                                LinkedHashMap::new,
+                                Collectors.mapping(
+                                        each -> FigureBlocks.building(each, each.name(), figures),
+                                        Collectors.toList())))
+                        .forEach((compound, own) -> {
+                            blocks.add(new Caption(compound.name()));
+                            blocks.add(new Buildings(own));
+                        });
+        long elsewhere = figures.total().count(Figure.OPENED)
+                - busiest.stream()
+                        .mapToLong(each -> Objects.requireNonNull(
+                                        figures.buildings().get(each))
+                                .count(Figure.OPENED))
+                        .sum();
         blocks.add(new Note(words.own(elsewhere == 0 ? "heat" : "heat.elsewhere", elsewhere)));
     }
 
     private void repeated() {
-        List<List<String>> rows = data.tickets().repeated(data.subjects()).stream()
-                .map(group -> List.of(
-                        name(group.key()),
-                        group.key().place().fullName(),
-                        String.valueOf(group.summary().opened()),
-                        group.summary().open() == 0
-                                ? words.own("repeated.done")
-                                : words.own("repeated.open", group.summary().open())))
+        List<List<Cell>> rows = data.tickets().repeated(data.subjects()).stream()
+                .map(problem -> row(problem.getKey(), problem.getValue()))
                 .toList();
         if (!rows.isEmpty()) {
             section("repeated");
             blocks.add(new Paragraph(words.own("repeated", thisPeriod())));
             blocks.add(new Table(
-                    Stream.of("what", "where", "count", "state")
+                    Stream.of("what", "where", "count", "numbers", "state")
                             .map(column -> words.own("repeated." + column))
                             .toList(),
-                    List.of(28, 34, 14, 24),
+                    List.of(26, 24, 10, 24, 16),
                     rows));
         }
+    }
+
+    /** The numbers tell two problems apart whose things the script has no names for. */
+    private List<Cell> row(ReportTickets.Problem problem, List<TicketTimes> tickets) {
+        String[] numbers =
+                tickets.stream().map(each -> each.number().toString()).toArray(String[]::new);
+        String listed = Stream.of(numbers).limit(MAX_NUMBERS).collect(Collectors.joining(", "));
+        long open = tickets.stream().filter(TicketTimes::open).count();
+        return List.of(
+                Cell.of(name(problem)),
+                Cell.of(problem.place().fullName()),
+                new Cell(
+                        String.valueOf(numbers.length),
+                        figures.total()
+                                .query()
+                                .narrowed(Dimension.NUMBER, numbers)
+                                .link(Figure.OPENED),
+                        List.of()),
+                Cell.of(numbers.length > MAX_NUMBERS ? listed + "…" : listed),
+                Cell.of(open == 0 ? words.own("repeated.done") : words.own("repeated.open", open)));
+    }
+
+    private void ratings() {
+        Group total = figures.total();
+        if (total.count(Figure.RATED) == 0) {
+            return;
+        }
+        section("ratings");
+        blocks.add(new Paragraph(words.sentences(List.of(
+                words.own(
+                        "ratings",
+                        thisPeriod(),
+                        words.rate(total.cell(Rate.ANSWERED)),
+                        words.rate(total.cell(Rate.SATISFIED))),
+                words.own(
+                        total.count(Figure.LOW) == 0
+                                ? "ratings.none-low"
+                                : total.count(Figure.UNHAPPY) == 0 ? "ratings.low-again" : "ratings.won-back",
+                        total.count(Figure.UNHAPPY),
+                        total.count(Figure.WON_BACK))))));
+        chart(shared.spread(data.marks()));
     }
 
     private String name(ReportTickets.Problem problem) {
@@ -318,9 +322,9 @@ final class ReportComposer {
         section("visits");
         blocks.add(new Paragraph(words.own("visits", thisPeriod(), visits.recipients(), visits.visits())));
         blocks.add(new Tiles(List.of(
-                new Tile(words.own("visits.seen"), String.valueOf(visits.seen()), ""),
-                new Tile(words.own("visits.reached"), String.valueOf(visits.reached()), ""),
-                new Tile(words.own("visits.open"), String.valueOf(visits.open()), ""))));
+                new Tile(words.own("visits.seen"), Cell.of(visits.seen())),
+                new Tile(words.own("visits.reached"), Cell.of(visits.reached())),
+                new Tile(words.own("visits.open"), Cell.of(visits.open())))));
     }
 
     private void cases() {
@@ -329,7 +333,7 @@ final class ReportComposer {
         }
         for (CaseFinder.Case found : data.cases()) {
             TicketTimes ticket = found.ticket();
-            blocks.add(new WorkReport.Case(
+            blocks.add(new Block.Case(
                     ticket.number(),
                     words.own(
                             "case.title",
@@ -351,7 +355,7 @@ final class ReportComposer {
     private void method() {
         blocks.add(new Caption(words.own("method")));
         blocks.add(new Note(words.own("method.basis", words.time("time", data.madeAt()))));
-        for (String figure : List.of("done", "onTime", "satisfied", "accepted", "resolved")) {
+        for (String figure : List.of("finished", "done", "onTime", "satisfied", "accepted", "resolved")) {
             blocks.add(new Note(words.own(
                     "method.figure", words.shared("figures." + figure), words.shared("figures." + figure + ".means"))));
         }

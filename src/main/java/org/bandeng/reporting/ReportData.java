@@ -12,8 +12,7 @@ import org.bandeng.visit.VisitCounts;
 /**
  * All that a work report is made of.
  *
- * @param previous the figures of the period before
- * @param ages the tickets that are open now, by age
+ * @param marks the ratings of each mark
  */
 record ReportData(
         String community,
@@ -22,8 +21,8 @@ record ReportData(
         Scope scope,
         ReportTickets tickets,
         Map<TicketNumber, Subject> subjects,
-        Summary previous,
-        Map<String, Long> ages,
+        Figures figures,
+        Map<String, Group> marks,
         List<TopicStatistics.Digest> topics,
         NeighbourlyWork neighbours,
         VisitCounts visits,

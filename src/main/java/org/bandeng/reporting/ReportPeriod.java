@@ -1,10 +1,8 @@
 package org.bandeng.reporting;
 
 import java.time.DayOfWeek;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.Period;
-import java.time.ZoneId;
 import java.time.temporal.TemporalAdjuster;
 import java.time.temporal.TemporalAdjusters;
 import org.bandeng.data.Coded;
@@ -59,16 +57,14 @@ public record ReportPeriod(Unit unit, LocalDate first) {
         return unit == Unit.YEAR && first.getYear() == today.getYear();
     }
 
-    /** Returns the day after the days that it is compared with. Half a year is not compared with a whole one. */
-    LocalDate comparedUntil(LocalDate today) {
-        return isRunningYear(today) ? today.minusYears(1).plusDays(1) : first;
+    DateRange days() {
+        return new DateRange(first, last());
     }
 
-    Instant from(ZoneId zone) {
-        return first.atStartOfDay(zone).toInstant();
-    }
-
-    Instant until(ZoneId zone) {
-        return next().from(zone);
+    /** Returns the days that it is compared with. Half a year is not compared with a whole one. */
+    DateRange comparedWith(LocalDate today) {
+        return isRunningYear(today)
+                ? new DateRange(previous().first, today.minusYears(1))
+                : previous().days();
     }
 }

@@ -1,32 +1,31 @@
 package org.bandeng.reporting;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.chinese.NaturalOrder;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.Scope;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.issue.TicketSubjects.Subject;
+import org.bandeng.ticket.search.Figure;
+import org.bandeng.ticket.search.Selection;
 import org.bandeng.ticket.search.TicketTimes;
 
 /**
- * The tickets of a period, and what a report may say about them. A confidential ticket counts in the totals, as it does on the
- * statistics page, and appears nowhere with its category or its place. Pure.
+ * The single tickets that a report may speak of. A confidential ticket appears nowhere with its category or its place. Pure.
+ *
+ * @param opened the tickets that were opened in the period
+ * @param finished those that were resolved in it
  */
-record ReportTickets(List<TicketTimes> all, Predicate<TicketTimes> confidential, PlaceDirectory directory) {
-
-    /** More buildings than these would fill pages with zeros. */
-    private static final int MAX_BUILDINGS = 120;
+record ReportTickets(
+        List<TicketTimes> opened, List<TicketTimes> finished, Selection.Withheld withheld, PlaceDirectory directory) {
 
     private static final int MAX_REPEATED = 8;
-    private static final int LOWEST_GOOD_RATING = 4;
 
     /** Two of these at one place are not the same problem. Action items are filed under {@code other}. */
     private static final Set<String> NO_PROBLEMS = Set.of("other", "praise", "policy-question");
@@ -46,52 +45,21 @@ record ReportTickets(List<TicketTimes> all, Predicate<TicketTimes> confidential,
     /** One thing of a category at a building, or at a named place outdoors. */
     record Problem(String title, Subject subject, Place place) {}
 
-    Summary total() {
-        return Summary.of(all);
-    }
-
-    Summary withheld() {
-        return Summary.of(all.stream().filter(confidential).toList());
-    }
-
-    Breakdown shown() {
-        return new Breakdown(all.stream().filter(confidential.negate()).toList());
-    }
-
-    List<Breakdown.Group<String>> categories() {
-        return shown().by(each -> Optional.of(each.title()));
-    }
-
-    /** Returns the buildings of a scope with their counts, in the order of their names. A large area shows only its busiest. */
-    List<Map.Entry<Place, Long>> buildings(Scope scope) {
-        Map<Place, Long> counts = shown().byBuilding(directory).stream()
-                .collect(Collectors.toMap(
-                        Breakdown.Group::key, group -> group.summary().opened()));
-        List<Map.Entry<Place, Long>> buildings = Stream.concat(
-                        counts.keySet().stream(),
-                        directory.ofKind(Place.Kind.BUILDING).stream().filter(each -> scope.contains(each.id())))
-                .distinct()
-                .map(building -> Map.entry(building, counts.getOrDefault(building, 0L)))
-                .toList();
-        Comparator<Map.Entry<Place, Long>> byName =
-                Comparator.comparing(each -> each.getKey().fullName(), NaturalOrder::compare);
-        return buildings.stream()
-                .filter(each -> buildings.size() <= MAX_BUILDINGS || each.getValue() > 0)
-                .sorted(Map.Entry.<Place, Long>comparingByValue().reversed().thenComparing(byName))
-                .limit(MAX_BUILDINGS)
-                .sorted(byName)
-                .toList();
+    private Stream<TicketTimes> shown(List<TicketTimes> tickets) {
+        return tickets.stream().filter(each -> !withheld.covers(each.category(), each.number()));
     }
 
     /** Returns the problems that have several tickets, the most frequent first. */
-    List<Breakdown.Group<Problem>> repeated(Map<TicketNumber, Subject> subjects) {
-        return shown()
-                .by(each -> placeOf(each)
-                        .filter(place -> place.kind() != Place.Kind.COMPOUND && !NO_PROBLEMS.contains(each.category()))
-                        .flatMap(place ->
-                                subjectOf(each, subjects).map(subject -> new Problem(each.title(), subject, place))))
-                .stream()
-                .filter(group -> group.summary().opened() > 1)
+    List<Map.Entry<Problem, List<TicketTimes>>> repeated(Map<TicketNumber, Subject> subjects) {
+        Map<Problem, List<TicketTimes>> problems = new LinkedHashMap<>();
+        shown(opened).forEach(each -> placeOf(each)
+                .filter(place -> place.kind() != Place.Kind.COMPOUND && !NO_PROBLEMS.contains(each.category()))
+                .flatMap(place -> subjectOf(each, subjects).map(subject -> new Problem(each.title(), subject, place)))
+                .ifPresent(problem -> problems.computeIfAbsent(problem, none -> new ArrayList<>())
+                        .add(each)));
+        return problems.entrySet().stream()
+                .filter(problem -> problem.getValue().size() > 1)
+                .sorted(Comparator.comparing(problem -> -problem.getValue().size()))
                 .limit(MAX_REPEATED)
                 .toList();
     }
@@ -103,12 +71,12 @@ record ReportTickets(List<TicketTimes> all, Predicate<TicketTimes> confidential,
 
     /** Returns the finished tickets that may serve as examples, the best rated first. */
     List<TicketTimes> possibleCases() {
-        return shown().tickets().stream()
+        return shown(finished)
                 .filter(each -> !each.open()
                         && each.resolvedAt() != null
                         && placeOf(each).isPresent())
                 .filter(each -> !ABOUT_NEIGHBOURS.contains(each.category()) && !PRIVATE.contains(each.category()))
-                .filter(each -> each.mark() == null || each.mark() >= LOWEST_GOOD_RATING)
+                .filter(each -> each.mark() == null || each.mark() >= Figure.LOWEST_GOOD_MARK)
                 .sorted(Comparator.comparing(TicketTimes::mark, Comparator.nullsLast(Comparator.reverseOrder())))
                 .toList();
     }

@@ -6,6 +6,7 @@ import java.time.temporal.TemporalAccessor;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.bandeng.reporting.Block.Cell;
 import org.bandeng.ui.CategoryNames;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -36,11 +37,11 @@ record ReportWording(MessageSource messages, Locale locale) {
         return DateTimeFormatter.ofPattern(own("pattern." + pattern), locale).format(time);
     }
 
-    String percent(@Nullable Integer rate) {
-        return rate == null ? UNKNOWN : rate + "%";
+    /** Words a rate with its counts, for a sentence. */
+    String rate(Cell rate) {
+        return rate.counts().isEmpty() ? rate.text() : own("rate", rate.text(), rate.fraction());
     }
 
-    /** Words a duration as the statistics page does. */
     String duration(@Nullable Duration time) {
         if (time == null) {
             return UNKNOWN;

@@ -62,8 +62,8 @@ public class WordWriter {
 
     /** Returns the file's bytes. A photo that is gone or unreadable leaves an empty frame. */
     public Mono<byte[]> write(WorkReport report, Locale locale) {
-        return Flux.fromIterable(report.all(WorkReport.Case.class))
-                .flatMapIterable(WorkReport.Case::photos)
+        return Flux.fromIterable(report.all(Block.Case.class))
+                .flatMapIterable(Block.Case::photos)
                 .concatMap(photo -> picture(photo.mediaId()))
                 .collectMap(Picture::mediaId)
                 .flatMap(pictures -> Mono.fromCallable(() -> zip(report, pictures, locale))
@@ -92,7 +92,7 @@ public class WordWriter {
     }
 
     private byte[] zip(WorkReport report, Map<Long, Picture> pictures, Locale locale) throws IOException {
-        List<WorkReport.Chart> charts = report.all(WorkReport.Chart.class);
+        List<Block.Chart> charts = report.all(Block.Chart.class);
         Context context = new Context(locale, Map.of("report", report, "charts", charts, "pictures", pictures));
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(file)) {

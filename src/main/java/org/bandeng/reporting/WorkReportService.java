@@ -6,24 +6,19 @@ import java.time.LocalDate;
 import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
 import org.bandeng.activity.ActivityStatistics;
-import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.inbox.AccessService;
-import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.issue.TicketSubjects;
+import org.bandeng.ticket.search.Figure;
 import org.bandeng.ticket.search.TicketStatistics;
-import org.bandeng.ticket.search.TicketTimes;
 import org.bandeng.ticket.volunteer.VolunteerRepository;
 import org.bandeng.topic.TopicStatistics;
 import org.bandeng.visit.VisitRepository;
@@ -42,14 +37,13 @@ public class WorkReportService {
 
     private final AccessService access;
     private final TicketStatistics statistics;
+    private final FiguresService figures;
     private final TicketSubjects subjects;
     private final TopicStatistics topics;
     private final ActivityStatistics activities;
     private final VolunteerRepository volunteers;
     private final VisitRepository visits;
     private final CaseFinder cases;
-    private final PlaceRepository places;
-    private final PublishedDialogs dialogs;
     private final OfficeSettings community;
     private final MessageSource messages;
     private final Clock clock;
@@ -61,7 +55,7 @@ public class WorkReportService {
      */
     public Mono<WorkReport> make(StaffUser user, ReportPeriod period, Set<TicketNumber> without, Locale locale) {
         return access.visibilityOf(user)
-                .flatMap(visibility -> reportTickets(period, visibility)
+                .flatMap(visibility -> reportTickets(period, visibility.scope())
                         .flatMap(tickets -> data(user, visibility, period, tickets, without, locale)))
                 // Aggregating a district's month is too slow for the event loop.
                 .publishOn(Schedulers.boundedElastic())
@@ -81,10 +75,9 @@ public class WorkReportService {
         }
         ReportPeriod last = running.previous();
         return access.visibilityOf(user)
-                .flatMap(visibility -> statistics
-                        .opened(last.from(clock.getZone()), last.until(clock.getZone()), visibility)
-                        .hasElements())
-                .map(any -> any ? last : running);
+                .flatMap(visibility -> figures.select(visibility.scope(), FigureQuery.ofReport(last.days())))
+                .flatMap(selection -> statistics.totals(selection, Set.of(Figure.OPENED, Figure.FINISHED)))
+                .map(totals -> totals.count(Figure.OPENED, Figure.FINISHED) > 0 ? last : running);
     }
 
     private Mono<ReportData> data(
@@ -96,21 +89,21 @@ public class WorkReportService {
             Locale locale) {
         ZoneId zone = clock.getZone();
         Scope scope = visibility.scope();
+        FigureQuery query = FigureQuery.ofReport(period.days());
+        Instant from = period.days().from(zone);
+        Instant until = period.days().until(zone);
         return Mono.zip(
-                        previous(period, visibility),
-                        statistics.openByAge(visibility),
-                        topics.underWay(period.from(zone), period.until(zone), scope)
-                                .collectList(),
+                        figures.figures(scope, query, period.comparedWith(LocalDate.now(clock))),
+                        figures.marks(scope, query),
+                        topics.underWay(from, until, scope).collectList(),
                         // A recipient's address is encrypted, so no area can be matched with it.
                         visits.count(period.first(), period.last(), scope.isEverywhere() ? null : user.id()),
                         cases.among(tickets.possibleCases(), without, user),
                         activities
-                                .heldIn(period.from(zone), period.until(zone), scope)
+                                .heldIn(from, until, scope)
                                 .collectList()
-                                .zipWith(
-                                        volunteers.count(period.from(zone), period.until(zone), scope),
-                                        NeighbourlyWork::new),
-                        subjects.between(period.from(zone), period.until(zone)))
+                                .zipWith(volunteers.count(from, until, scope), NeighbourlyWork::new),
+                        subjects.between(from, until))
                 .map(parts -> new ReportData(
                         name(locale),
                         period,
@@ -126,17 +119,6 @@ public class WorkReportService {
                         parts.getT5()));
     }
 
-    private Mono<Summary> previous(ReportPeriod period, TicketVisibility visibility) {
-        ZoneId zone = clock.getZone();
-        Instant until =
-                period.comparedUntil(LocalDate.now(clock)).atStartOfDay(zone).toInstant();
-        return statistics
-                .groups(period.previous().from(zone), until, visibility, Map.of())
-                .filter(group -> group.dimension() == TicketStatistics.Dimension.NOTHING)
-                .single()
-                .map(all -> Summary.of(all.totals()));
-    }
-
     /** The name stands in the title and under the report, so no copy of an invented one passes as real. */
     private String name(Locale locale) {
         return community.hasSampleMonth()
@@ -144,25 +126,13 @@ public class WorkReportService {
                 : community.name();
     }
 
-    private Mono<ReportTickets> reportTickets(ReportPeriod period, TicketVisibility visibility) {
-        Set<String> confidential = dialogs.scripts().all().stream()
-                .filter(script -> script.head().confidential())
-                .map(script -> script.name())
-                .collect(Collectors.toSet());
-        return Mono.zip(
-                        opened(period, visibility),
-                        topics.ticketsOfClosedTopics().collect(Collectors.toSet()),
-                        places.directory())
-                .map(found -> new ReportTickets(
-                        found.getT1(),
-                        ticket -> confidential.contains(ticket.category())
-                                || found.getT2().contains(ticket.number()),
-                        found.getT3()));
-    }
-
-    private Mono<List<TicketTimes>> opened(ReportPeriod period, TicketVisibility visibility) {
-        return statistics
-                .opened(period.from(clock.getZone()), period.until(clock.getZone()), visibility)
-                .collectList();
+    private Mono<ReportTickets> reportTickets(ReportPeriod period, Scope scope) {
+        return figures.select(scope, FigureQuery.ofReport(period.days())).flatMap(selection -> statistics
+                .tickets(selection, Figure.OPENED)
+                .collectList()
+                .zipWith(
+                        statistics.tickets(selection, Figure.FINISHED).collectList(),
+                        (opened, finished) ->
+                                new ReportTickets(opened, finished, selection.withheld(), selection.directory())));
     }
 }

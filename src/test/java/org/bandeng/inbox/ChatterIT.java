@@ -132,7 +132,11 @@ class ChatterIT extends TownStories {
 
         sends(path, "/discard");
         assertThat(page(path).select(".panel-title").text()).contains("已作废");
-        assertThat(page("/inbox/figures").select(".figures dd").first().text()).isEqualTo("0");
+        assertThat(page("/inbox/figures")
+                        .select("dt:containsOwn(新登记) + dd")
+                        .first()
+                        .text())
+                .isEqualTo("0");
         assertThat(program.rows("select 1 from survey")).isEmpty();
         hears(fitterZhao, "不用办了");
 

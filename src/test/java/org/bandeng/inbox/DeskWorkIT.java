@@ -233,7 +233,7 @@ class DeskWorkIT {
 
         Document figures = page("/inbox/figures");
         assertThat(figures.text()).contains("办结率", "按时率", "满意率", "照明报修", "幸福里12号楼");
-        assertThat(figures.select("[data-chart] tr")).hasSize(30);
+        assertThat(figures.select(".columns li")).hasSize(30);
         assertThat(page("/inbox/figures/week").text()).contains("周报", "上一周");
     }
 

@@ -71,7 +71,7 @@ class MishapsIT extends TownStories {
 
     private String resolvedShare() throws Exception {
         return page("/inbox/figures")
-                .selectFirst(".figures > div:contains(办结率) dd")
+                .selectFirst(".tiles > div:contains(办结率) dd")
                 .text();
     }
 

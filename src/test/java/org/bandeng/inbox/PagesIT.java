@@ -80,6 +80,8 @@ class PagesIT {
         pages.put("residents", "/inbox/residents");
         pages.put("issues", "/inbox?view=hot");
         pages.put("figures", "/inbox/figures");
+        pages.put("ratings", "/inbox/figures/ratings?mark=asked");
+        pages.put("counted", "/inbox/figures/tickets?figure=opened");
         pages.put("week", "/inbox/figures/week");
         pages.put(
                 "month", "/inbox/figures/month?of=" + program.bean(Times.class).today());

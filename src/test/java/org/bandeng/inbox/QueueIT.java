@@ -75,7 +75,7 @@ class QueueIT extends TownStories {
                 .matches("晚了 2\\d 分钟");
         assertThat(page(path(number)).select(".panel-late").text()).contains("原定最晚 11:0");
         assertThat(page("/inbox/figures")
-                        .select(".figures > div:contains(按时率) dd")
+                        .select(".tiles > div:contains(按时率) dd")
                         .first()
                         .text())
                 .startsWith("0");

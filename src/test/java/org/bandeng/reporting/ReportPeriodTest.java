@@ -29,7 +29,7 @@ class ReportPeriodTest {
     @ParameterizedTest
     @CsvSource({"2028-02-29, 2027-03-01", "2028-12-31, 2028-01-01", "2029-01-05, 2028-01-01"})
     void aRunningYearIsComparedWithTheSameDays(LocalDate today, LocalDate until) {
-        assertThat(new ReportPeriod(ReportPeriod.Unit.YEAR, LocalDate.of(2028, 1, 1)).comparedUntil(today))
-                .isEqualTo(until);
+        assertThat(new ReportPeriod(ReportPeriod.Unit.YEAR, LocalDate.of(2028, 1, 1)).comparedWith(today))
+                .isEqualTo(new DateRange(LocalDate.of(2027, 1, 1), until.minusDays(1)));
     }
 }

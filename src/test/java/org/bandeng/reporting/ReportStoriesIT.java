@@ -8,16 +8,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
-import org.bandeng.TownStories;
-import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.ConfidentialScript;
 import org.bandeng.support.FakeWeChat;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a secretary reads and hands in: the page of a topic, its minutes, the history of a visit, and the report for the 街道. */
 @Tag(Tags.SLOW)
-class ReportStoriesIT extends TownStories {
+class ReportStoriesIT extends FigureStories {
 
     private static final String TOPICS = "/inbox/topics";
     private static final String VISITS = "/inbox/visits";
@@ -194,14 +193,14 @@ class ReportStoriesIT extends TownStories {
                     unzip(clerk.download(report.select("#word").attr("href")));
             Document figures = page("/inbox/figures?from=%s&until=%s".formatted(monday, monday.plusDays(6)));
 
-            for (String figure : List.of("新登记", "办结率", "按时率", "满意率", "接单用时", "办结用时")) {
+            for (String figure : List.of("新登记", "期内办结", "办结率", "按时率", "满意率", "接单用时", "办结用时")) {
                 String value = "div:has(> dt:containsOwn(%s)) > dd".formatted(figure);
                 assertThat(report.selectFirst(value).text())
                         .as(figure)
                         .isEqualTo(figures.selectFirst(value).text());
             }
             assertThat(report.select(".buildings li").eachText()).contains("3号楼 2", "7号楼 1", "11号楼 0");
-            assertThat(report.select("tr").eachText()).contains("照明报修 幸福里3号楼 2 1 件在办");
+            assertThat(report.select("tr").eachText()).anyMatch(row -> row.matches("照明报修 幸福里3号楼 2 \\d+, \\d+ 1 件在办"));
             assertThat(report.select(".paper img")).hasSize(2);
             assertThat(List.of(
                             report.select(".paper").text(),
@@ -270,8 +269,9 @@ class ReportStoriesIT extends TownStories {
     @Test
     void aSpanIsServedWholeOrRefused() throws Exception {
         registered("elevator", "7号楼1单元");
-        assertThat(page("/inbox/figures?from=" + today().minusDays(799)).select(".chart tr"))
-                .hasSize(800);
+        assertThat(page("/inbox/figures?from=" + today().minusDays(799)).select(".columns li"))
+                .hasSize((int) YearMonth.from(today().minusDays(799)).until(YearMonth.from(today()), ChronoUnit.MONTHS)
+                        + 1);
         assertThat(page("/inbox/figures?from=2001-01-01").text()).contains("最多统计 10 年");
         for (Map.Entry<String, String> span : Map.of(
                         "from=2026-02-01&until=2026-01-01",
@@ -303,6 +303,7 @@ class ReportStoriesIT extends TownStories {
                 .isEmpty());
 
         assertThat(page(WEEK + "?of=" + today()).select("tr:contains(件在办)").eachText())
+                .map(row -> row.replaceFirst(" \\d+, \\d+", ""))
                 .containsExactlyInAnyOrder("环境卫生（垃圾桶） 幸福里6号楼 2 2 件在办", "环境卫生 幸福里8号楼 2 2 件在办");
     }
 
@@ -324,20 +325,6 @@ class ReportStoriesIT extends TownStories {
         TestResident caller = TestResident.of(program);
         caller.says("你好");
         return wangFang.registersFor(caller.openId(), category, place, "请来看看");
-    }
-
-    private static Clerk colleague(StaffMember.Role role, String... area) throws Exception {
-        String username = "reader" + System.nanoTime();
-        StaffMember member = program.bean(StaffRepository.class)
-                .add(username, username, role, "{noop}never-used")
-                .block();
-        assertThat(program.bean(ScopeRepository.class)
-                        .restrictTo(member.id(), List.of(area))
-                        .block())
-                .isEmpty();
-        Clerk colleague = new Clerk(program);
-        colleague.logIn(username, "never-used");
-        return colleague;
     }
 
     /** Word refuses a file with broken XML, or with a reference to a part that is missing. */

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.bandeng.support.SampleTown;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.issue.TicketSubjects.Subject;
+import org.bandeng.ticket.search.Selection;
 import org.bandeng.ticket.search.TicketTimes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,21 +36,17 @@ class ReportTicketsTest {
                 category,
                 category,
                 SampleTown.placeId("2单元"),
-                null,
                 Instant.EPOCH,
                 null,
                 Instant.EPOCH,
                 open,
-                false,
-                mark,
-                mark == null ? 0 : 1,
-                mark != null && mark >= 4 ? 1 : 0);
-        ReportTickets tickets = new ReportTickets(
-                List.of(ticket, ticket), each -> each.category().equals("secret"), SampleTown.DIRECTORY);
+                mark);
+        List<TicketTimes> both = List.of(ticket, ticket);
+        ReportTickets tickets =
+                new ReportTickets(both, both, new Selection.Withheld(Set.of("secret"), Set.of()), SampleTown.DIRECTORY);
 
         assertThat(tickets.possibleCases()).hasSize(cases);
         assertThat(tickets.repeated(Map.of(ticket.number(), new Subject("", 1))))
                 .hasSize(repeated);
-        assertThat(tickets.total().opened()).isEqualTo(2);
     }
 }

@@ -124,6 +124,12 @@ class SampleMonthIT {
     }
 
     @Test
+    @Order(5)
+    void theFiguresFollowFromTheExportAndTheHistories() throws Exception {
+        new RecomputedFigures(program, office).assertThePagesAgree();
+    }
+
+    @Test
     @Order(6)
     void theTourWorksOnTopOfIt() throws Exception {
         Clerk resident = new Clerk(program);

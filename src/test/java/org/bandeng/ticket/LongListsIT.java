@@ -3,24 +3,23 @@ package org.bandeng.ticket;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
-import java.time.Duration;
-import java.time.Instant;
+import java.time.Clock;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.bandeng.reporting.Summary;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
-import org.bandeng.support.TestTime;
 import org.bandeng.ticket.search.TicketFilter;
 import org.bandeng.ticket.search.TicketQueries;
-import org.bandeng.ticket.search.TicketStatistics;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -92,24 +91,25 @@ class LongListsIT {
     }
 
     @Test
-    void theDatabaseCountsAsTheWorkReportDoes() {
-        TicketStatistics statistics = program.bean(TicketStatistics.class);
-        Instant from = TestTime.now().minus(Duration.ofDays(501));
-        Instant until = from.plus(Duration.ofDays(2));
+    void theFiguresCountEveryRowAndListThemInPages() throws Exception {
+        LocalDate first = LocalDate.now(program.bean(Clock.class)).minusDays(502);
+        Element row = Jsoup.parse(clerk.get("/inbox/figures?from=" + first).body())
+                .selectFirst("tr:has(th:containsOwn(长名单))");
 
-        Summary counted = statistics
-                .groups(from, until, TicketVisibility.ALL, Map.of())
-                .filter(group -> "长名单".equals(group.key()))
-                .map(group -> Summary.of(group.totals()))
-                .blockLast();
-
-        assertThat(counted)
-                .isEqualTo(new Summary(TICKETS, 6, 99, 90, 40, Duration.ofSeconds(33_030), Duration.ofMinutes(33_210)))
-                .isEqualTo(Summary.of(statistics
-                        .opened(from, until, TicketVisibility.ALL)
-                        .filter(ticket -> ticket.category().equals("long-list"))
-                        .collectList()
-                        .block()));
+        assertThat(row.select("td").eachText())
+                .containsExactly(
+                        "1100", "6", "1094", "99% 1094/1100", "90% 984/1094", "40% 440/1100", "9.2 小时", "553.5 小时");
+        List<String> listed = new ArrayList<>();
+        for (String link = row.selectFirst("a").attr("href"); !link.isEmpty(); ) {
+            Document page = Jsoup.parse(clerk.get(link).body());
+            listed.addAll(page.select("#tickets tbody th").eachText());
+            link = page.select("[rel=next]").attr("href");
+        }
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(numbers);
+        assertThat(clerk.get("/inbox/figures/ratings.csv?category=%E9%95%BF%E5%90%8D%E5%8D%95&from=" + first)
+                        .body()
+                        .lines())
+                .hasSize(TICKETS + 1);
     }
 
     @Test

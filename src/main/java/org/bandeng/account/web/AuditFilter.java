@@ -49,7 +49,7 @@ class AuditFilter implements WebFilter {
                     HttpMethod.GET,
                     "/inbox/{subject:tickets\\.csv|tickets\\.xlsx|open-tickets\\.csv}",
                     AuditLog.Action.EXPORT),
-            Rule.of(HttpMethod.GET, "/inbox/figures/{subject:.+\\.docx}", AuditLog.Action.EXPORT),
+            Rule.of(HttpMethod.GET, "/inbox/figures/{subject:.+\\.(?:docx|csv|xlsx)}", AuditLog.Action.EXPORT),
             Rule.of(HttpMethod.GET, "/inbox/directory/{subject:.+\\.csv}", AuditLog.Action.EXPORT),
             Rule.of(HttpMethod.GET, "/inbox/corrections/{subject:turns\\.jsonl}", AuditLog.Action.EXPORT),
             Rule.of(HttpMethod.POST, "/inbox/residents/{subject}/messages/*/correction/**", AuditLog.Action.CORRECTION),

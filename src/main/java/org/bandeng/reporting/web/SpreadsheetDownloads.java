@@ -12,6 +12,7 @@ import org.bandeng.chinese.FormulaEscaper;
 import org.dhatim.fastexcel.Worksheet;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DefaultDataBufferFactory;
+import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -50,6 +51,13 @@ final class SpreadsheetDownloads {
                     WorkbookWriter writer = new WorkbookWriter(name, header, Worksheet.MAX_ROWS);
                     return batches.map(writer::write).concatWith(Mono.fromSupplier(writer::finish));
                 }));
+    }
+
+    /** Says in plain text why there is no file. A download has no page to return to. */
+    static ResponseEntity<String> refusal(String reason) {
+        return ResponseEntity.badRequest()
+                .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
+                .body(reason);
     }
 
     /** Escapes cells that a spreadsheet would read as formulas. */

@@ -1,6 +1,5 @@
 package org.bandeng.reporting.web;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -26,6 +25,7 @@ import org.bandeng.community.household.HouseholdService;
 import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.web.ListFilter;
+import org.bandeng.reporting.DateRange;
 import org.bandeng.ticket.CallerVisibility;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketId;
@@ -37,7 +37,6 @@ import org.bandeng.ticket.survey.SurveyService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.core.io.buffer.DataBuffer;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
@@ -107,12 +106,9 @@ class TicketExportController {
         return SpreadsheetDownloads.xlsx("tickets", header(locale), rows(user, filter, locale));
     }
 
-    /** A download has no page to return to. */
     @ExceptionHandler
     ResponseEntity<String> refused(ValidationException problem, Locale locale) {
-        return ResponseEntity.badRequest()
-                .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
-                .body(message("rejected." + problem.code(), locale));
+        return SpreadsheetDownloads.refusal(message("rejected." + problem.code(), locale));
     }
 
     private List<String> header(Locale locale) {

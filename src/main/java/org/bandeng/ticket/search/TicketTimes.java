@@ -3,47 +3,34 @@ package org.bandeng.ticket.search;
 import java.time.Duration;
 import java.time.Instant;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.StaffId;
 import org.bandeng.ticket.TicketNumber;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of one ticket that statistics need.
+ * What a report needs of one ticket.
  *
  * @param category the script's name
  * @param title the category's display name
  * @param acceptedAt the first acceptance, or null
  * @param resolvedAt the latest resolution; null if the ticket is open, also after a reopening
  * @param open whether the ticket is still open
- * @param late whether it ever missed an acceptance or resolution deadline
  * @param mark the lowest of each resident's latest rating, or null
- * @param rated the number of its ratings
- * @param satisfied the number of its good ratings
  */
 public record TicketTimes(
         TicketNumber number,
         String category,
         String title,
         @Nullable PlaceId place,
-        @Nullable StaffId assignee,
         Instant openedAt,
         @Nullable Instant acceptedAt,
         @Nullable Instant resolvedAt,
         boolean open,
-        boolean late,
-        @Nullable Integer mark,
-        long rated,
-        long satisfied) {
+        @Nullable Integer mark) {
 
     /** A year's report holds all its tickets at once, and they share a few categories. */
     public TicketTimes {
         category = category.intern();
         title = title.intern();
-    }
-
-    /** Returns the elapsed time until acceptance, or null if not accepted yet. */
-    public @Nullable Duration untilAccepted() {
-        return acceptedAt == null ? null : Duration.between(openedAt, acceptedAt);
     }
 
     /** Returns the elapsed time until resolution, or null if not resolved yet. */

@@ -3,14 +3,11 @@ package org.bandeng.portal.work.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.bandeng.api.ApiClient;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.reporting.Summary;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
 import org.bandeng.support.Tags;
@@ -19,9 +16,7 @@ import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.chat.TicketLinks;
-import org.bandeng.ticket.search.TicketStatistics;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -65,23 +60,12 @@ class SharedRatingsIT extends PhoneStories {
         upstairs.says("2分，" + COMPLAINT);
         downstairs.says("4");
 
-        Instant from = ticket(lamp).openedAt();
-        Instant until = from.plusMillis(1);
-        TicketStatistics statistics = program.bean(TicketStatistics.class);
-        assertThat(List.of(
-                        Summary.of(statistics
-                                .counts(from, until, TicketVisibility.ALL)
-                                .block()),
-                        Summary.of(statistics
-                                .groups(from, until, TicketVisibility.ALL, Map.of())
-                                .blockLast()
-                                .totals()),
-                        Summary.of(statistics
-                                .opened(from, until, TicketVisibility.ALL)
-                                .collectList()
-                                .block())))
-                .extracting(Summary::satisfied)
-                .containsOnly(67);
+        assertThat(Jsoup.parse(clerk.get("/inbox/figures/ratings?number=" + lamp)
+                                .body())
+                        .select("dt:containsOwn(满意率) + dd")
+                        .first()
+                        .text())
+                .isEqualTo("67% 2/3");
         assertThat(clerk.get("/inbox/tickets.csv?view=all&text=" + lamp).body().lines())
                 .anyMatch(line -> line.startsWith(lamp + ",") && line.contains(",2,") && line.contains(",5、2、4,"));
         ApiClient api = ApiClient.as(program, StaffMember.Role.VIEWER);

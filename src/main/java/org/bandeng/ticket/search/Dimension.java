@@ -1,0 +1,37 @@
+package org.bandeng.ticket.search;
+
+import org.bandeng.data.Coded;
+
+/** What the rows of a {@link Figure} can be grouped by and narrowed to. */
+public enum Dimension implements Coded {
+    /** The present title of the ticket's script, so that a renamed script stays one group. */
+    CATEGORY(unlessWithheld("coalesce((select jsonb_object(:scripts, :titles)) ->> f.category, f.title)")),
+    /** The name of the grid. */
+    GRID(unlessWithheld("(select jsonb_object(:grid_places, :grids)) ->> f.place_id::text")),
+    /** The id of the building. */
+    BUILDING(unlessWithheld("(select jsonb_object(:building_places, :buildings)) ->> f.place_id::text")),
+    /** The id of the staff member for whom the row counts. */
+    PERSON("f.person::text"),
+    MARK("f.mark::text"),
+    /** The ticket's number. */
+    NUMBER("f.number::text");
+
+    /** The key of the rows that have no such value, or whose value is withheld. */
+    public static final String NONE = "-";
+
+    private final String key;
+
+    Dimension(String value) {
+        this.key = "coalesce(%s, '%s')".formatted(value, NONE);
+    }
+
+    /** Returns the SQL for the key of a row {@code f}. */
+    String key() {
+        return key;
+    }
+
+    private static String unlessWithheld(String value) {
+        return "case when f.category <> all(:secret_categories) and f.number <> all(:secret_numbers::bigint[]) then %s end"
+                .formatted(value);
+    }
+}

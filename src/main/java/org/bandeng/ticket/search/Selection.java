@@ -1,0 +1,88 @@
+package org.bandeng.ticket.search;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import lombok.With;
+import org.bandeng.community.Grid;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.Scope;
+import org.bandeng.data.SqlParameters;
+import org.bandeng.ticket.TicketNumber;
+
+/**
+ * The rows that statistics look at.
+ *
+ * @param until exclusive
+ * @param scope the places that the reader may see
+ * @param titles the present title of each script, by its name
+ * @param only for some dimensions, the keys of which a row must have one
+ */
+@With
+public record Selection(
+        Instant from,
+        Instant until,
+        Scope scope,
+        PlaceDirectory directory,
+        Map<String, String> titles,
+        Withheld withheld,
+        Map<Dimension, List<String>> only) {
+
+    /** The tickets that count, but under no category and at no place. */
+    public record Withheld(Set<String> categories, Set<TicketNumber> numbers) {
+        public static final Withheld NOTHING = new Withheld(Set.of(), Set.of());
+
+        public boolean covers(String category, TicketNumber number) {
+            return categories.contains(category) || numbers.contains(number);
+        }
+    }
+
+    /** Returns the SQL condition for a row {@code f}. */
+    String condition() {
+        return only.keySet().stream()
+                .sorted()
+                .map(dimension -> " and %s = any(:only_%s)".formatted(dimension.key(), dimension.code()))
+                .collect(Collectors.joining("", "(:everywhere or f.place_id = any(:seen))", ""));
+    }
+
+    SqlParameters parameters(Instant now) {
+        Map<PlaceId, String> grids = keys(place -> directory.gridsOf(place).stream()
+                .filter(grid -> grid.kind() == Grid.Kind.GRID)
+                .findFirst()
+                .map(Grid::fullName));
+        Map<PlaceId, String> buildings = keys(
+                place -> Optional.ofNullable(directory.buildingOf(place.id())).map(id -> String.valueOf(id.value())));
+        SqlParameters values = new SqlParameters()
+                .with("from", from)
+                .with("until", until)
+                .with("now", now)
+                .with("everywhere", scope.isEverywhere())
+                .with("seen", scope.ids())
+                .with("scripts", titles.keySet())
+                .with("titles", titles.values())
+                .with("grid_places", grids.keySet())
+                .with("grids", grids.values())
+                .with("building_places", buildings.keySet())
+                .with("buildings", buildings.values())
+                .with("secret_categories", withheld.categories)
+                .with("secret_numbers", withheld.numbers);
+        only.forEach((dimension, keys) -> values.with("only_" + dimension.code(), keys));
+        return values;
+    }
+
+    /** Includes retired and merged places, which old tickets still name. */
+    private Map<PlaceId, String> keys(Function<Place, Optional<String>> key) {
+        Map<PlaceId, String> keys = new HashMap<>();
+        directory
+                .idsOf(place -> true)
+                .forEach(id -> directory.place(id).flatMap(key).ifPresent(found -> keys.put(id, found)));
+        return keys;
+    }
+}

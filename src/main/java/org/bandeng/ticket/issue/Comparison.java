@@ -1,5 +1,6 @@
 package org.bandeng.ticket.issue;
 
+import java.util.List;
 import java.util.Set;
 import org.bandeng.nlu.TextVectorizer;
 
@@ -13,4 +14,7 @@ public interface Comparison {
 
     /** Returns the standard names of the things that a report is about; empty if its script lists none of them. */
     Set<String> subjects(String category, String words);
+
+    /** Returns the things of any script that a report names, and then the keywords of its own script that it has. */
+    List<String> terms(String category, String words);
 }

@@ -1,6 +1,8 @@
 package org.bandeng.ticket.issue;
 
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.nlu.TextVectorizer;
 import org.bandeng.publishing.PublishedDialogs;
@@ -32,5 +34,18 @@ class PublishedComparison implements Comparison {
                 .named(category)
                 .map(script -> script.head().subjects().namedIn(words))
                 .orElse(Set.of());
+    }
+
+    @Override
+    public List<String> terms(String category, String words) {
+        Stream<String> things =
+                dialogs.scripts().all().stream().flatMap(script -> script.head().subjects().namedIn(words).stream());
+        Stream<String> keywords =
+                dialogs.scripts().named(category).stream().flatMap(script -> script.head().about().stream());
+        // Another script's standard name may be for another thing: it reads 刷卡 as 电梯刷卡.
+        return Stream.concat(things, keywords)
+                .filter(words::contains)
+                .distinct()
+                .toList();
     }
 }

@@ -1,8 +1,13 @@
 package org.bandeng.ticket.issue;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.TicketNumber;
@@ -22,8 +27,8 @@ public class TicketSubjects {
     /**
      * Equal for tickets of one category that are about the same thing.
      *
-     * @param name the script's standard name for the thing; empty if it has none
-     * @param issue of a thing without a name; otherwise 0
+     * @param name a word from the scripts for the thing; empty if they have none
+     * @param issue of a thing that its own script does not list; otherwise 0
      */
     public record Subject(String name, long issue) {}
 
@@ -38,16 +43,40 @@ public class TicketSubjects {
         return sql.query(Row.class, """
                         select number, category, left(coalesce(nullif(words, ''), summary), 300) as words, issue_id
                         from ticket where opened_at >= $1 and opened_at < $2""", from, until)
+                .collectList()
                 .publishOn(Schedulers.boundedElastic())
-                .flatMapIterable(row -> subjectOf(row).map(subject -> Map.entry(row.number, subject)).stream()
-                        .toList())
-                .collectMap(Map.Entry::getKey, Map.Entry::getValue);
+                .map(this::subjectsOf);
     }
 
-    private Optional<Subject> subjectOf(Row row) {
-        return comparison.subjects(row.category, row.words).stream()
-                .findFirst()
-                .map(name -> new Subject(name, 0))
-                .or(() -> Optional.ofNullable(row.issue).map(issue -> new Subject("", issue)));
+    private Map<TicketNumber, Subject> subjectsOf(List<Row> rows) {
+        Map<TicketNumber, Subject> subjects = new HashMap<>();
+        Map<Long, List<Row>> unlisted = new HashMap<>();
+        for (Row row : rows) {
+            Optional<String> listed =
+                    comparison.subjects(row.category, row.words).stream().findFirst();
+            if (listed.isPresent()) {
+                subjects.put(row.number, new Subject(listed.get(), 0));
+            } else if (row.issue != null) {
+                unlisted.computeIfAbsent(row.issue, none -> new ArrayList<>()).add(row);
+            }
+        }
+        unlisted.forEach((issue, tickets) ->
+                sharedTerms(tickets).forEach((number, term) -> subjects.put(number, new Subject(term, issue))));
+        return subjects;
+    }
+
+    /** Returns for each ticket a word from the scripts that another one uses too. It is no quotation, so it cannot name anybody. */
+    private Map<TicketNumber, String> sharedTerms(List<Row> tickets) {
+        Map<TicketNumber, List<String>> terms = tickets.stream()
+                .collect(Collectors.toMap(
+                        Row::number,
+                        row -> tickets.size() > 1 ? comparison.terms(row.category, row.words) : List.of()));
+        Map<String, Long> uses = terms.values().stream()
+                .flatMap(List::stream)
+                .collect(Collectors.groupingBy(term -> term, Collectors.counting()));
+        return terms.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, own -> own.getValue().stream()
+                .filter(term -> uses.getOrDefault(term, 0L) > 1)
+                .max(Comparator.comparing(term -> uses.getOrDefault(term, 0L)))
+                .orElse("")));
     }
 }

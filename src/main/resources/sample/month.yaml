@@ -213,7 +213,7 @@ stories:
     says: 1号楼4单元楼道好几天没人打扫了
     accept: 赵师傅
     fixed: 已经打扫，保洁排班也调了
-    rates: [3, 没有]
+    rates: [3, 扫得还行，就是来得太慢]
 
   - ago: 126h49m
     from: 尤奶奶
@@ -306,7 +306,7 @@ stories:
     then:
       accept: office
       fixed: 社区催了施工队，车位线重新划好了
-      rates: [3, 没有]
+      rates: [3, 等了一个多星期才画好]
 
   - ago: 103h52m
     from: 魏阿姨
@@ -479,7 +479,7 @@ stories:
     says: 地下车库的车位不够，晚上回来没地方停
     accept: office
     explained: 车库已经租满，给您登记了排队
-    rates: [3, 没有]
+    rates: [3, 排队要排到什么时候]
 
   - ago: 64h32m
     from: 史先生
@@ -648,7 +648,7 @@ stories:
     says: 充电棚的充电桩又坏了，充不上电
     accept: 赵师傅
     fixed: 线路带不动，先停用了两个口
-    rates: [3, 没有]
+    rates: [3, 修好没几天又坏，希望能彻底解决]
 
   - ago: 30h43m
     from: 孟大爷

@@ -284,14 +284,17 @@ class ClosedLoopIT {
 
     @Test
     void aResidentReopensATicketAtTheFourWeekFollowUp() {
-        TicketNumber number = resolved();
+        TicketNumber number = auntLi.reports("3号楼2单元楼道灯坏了");
+        wangFang.does(TicketAction.ACCEPT, number, "");
+        wangFang.does(TicketAction.RESOLVE, number, "换了新灯泡");
+        weChat.awaitPush(auntLi.openId(), "已办结");
         assertThat(auntLi.says("5")).contains("5 分");
         auntLi.says("没有");
 
         goOnUntil(number, Duration.ofDays(28).plusMinutes(5), "remind system");
         assertThat(told(number, "still-fixed")).contains("现在还好吗");
-        assertThat(auntLi.says("又吵起来了")).contains("编号 " + number, "已经重新打开");
-        assertThat(row(number)).containsEntry("status", "dispatched").containsEntry("level", "compound");
+        assertThat(auntLi.says("又不亮了")).contains("编号 " + number, "已经重新打开");
+        assertThat(row(number)).containsEntry("status", "dispatched").containsEntry("level", "community");
     }
 
     @Test

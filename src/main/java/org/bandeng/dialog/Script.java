@@ -147,7 +147,7 @@ public record Script(Head head, List<Step> steps, List<Line> lines, Map<String, 
     }
 
     /** Whether the script opens tickets, and none of them is an emergency. */
-    boolean opensOrdinaryTickets() {
+    public boolean opensOrdinaryTickets() {
         return opensTicket() && steps.stream().noneMatch(step -> step instanceof Step.OpenTicket open && open.urgent());
     }
 

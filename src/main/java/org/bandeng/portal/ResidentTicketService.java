@@ -4,11 +4,15 @@ import java.util.function.Supplier;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.ResidentRepository;
+import org.bandeng.conversation.history.Attachments;
 import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.IllegalTicketActionException;
+import org.bandeng.ticket.RepairChecks;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.chat.WebRepairs;
@@ -24,6 +28,9 @@ import reactor.core.publisher.Mono;
 public class ResidentTicketService {
 
     private final TicketService ticketService;
+    private final TicketRepository tickets;
+    private final RepairChecks repairChecks;
+    private final Attachments attachments;
     private final SurveyService surveys;
     private final ResidentRepository residents;
     private final WebComments webComments;
@@ -51,6 +58,30 @@ public class ResidentTicketService {
         return words == null || words.isBlank()
                 ? Mono.empty()
                 : surveys.addComment(ticket.resident(), ticket.number(), WebComments.normalize(words));
+    }
+
+    /** Notes that a repair has lasted. Unlike a comment on an ended ticket, this asks for nobody's attention. */
+    public Mono<String> confirmRepair(Ticket ticket) {
+        return answerCheck(ticket, TicketCommand.of(TicketAction.ADD, Actor.RESIDENT, "还好好的"), "lasted");
+    }
+
+    public Mono<String> reopenRepair(Ticket ticket) {
+        return answerCheck(
+                ticket,
+                TicketCommand.of(TicketAction.REOPEN, Actor.RESIDENT, "又坏了").because(ChangeReason.NOT_FIXED),
+                "reopened");
+    }
+
+    /** The ticket is read again under the lock, so that a double tap answers once. */
+    private Mono<String> answerCheck(Ticket linked, TicketCommand answer, String said) {
+        return change(linked, () -> tickets.byNumber(linked.number())
+                .filterWhen(ticket ->
+                        tickets.history(ticket).collectList().map(all -> repairChecks.awaitsAnswer(ticket, all)))
+                .delayUntil(ticket ->
+                        attachments.addFromPage(ticket.resident(), ticket.id().value(), "text", answer.note(), null))
+                .flatMap(ticket -> ticketService.change(ticket.number(), answer))
+                .map(changed -> said)
+                .defaultIfEmpty("changed"));
     }
 
     public Mono<String> relocate(Ticket ticket, String words) {

@@ -41,6 +41,7 @@ public class SlaJobs {
     private final RoutingRules rules;
     private final DeadlineRescheduler rescheduler;
     private final ResolutionFeedback resolutionFeedback;
+    private final RepairChecks repairChecks;
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
 
@@ -136,8 +137,14 @@ public class SlaJobs {
                 ? tickets.lastNote(ticket, TicketAction.WAIT)
                         .filter(waitsFor -> ticket.waiting() != null)
                         .defaultIfEmpty("")
-                        .map(note -> new Due(ticket, TicketCommand.of(TicketAction.REMIND, Actor.SYSTEM, note)))
+                        .map(note -> new Due(ticket, reminder(ticket, note)))
                 : Mono.empty();
+    }
+
+    /** Earlier releases planned a check for any ticket. A private reminder clears it and tells nobody. */
+    private TicketCommand reminder(Ticket ticket, String note) {
+        TicketCommand remind = TicketCommand.of(TicketAction.REMIND, Actor.SYSTEM, note);
+        return repairChecks.skips(ticket) ? remind.inPrivate() : remind;
     }
 
     private Mono<TicketCommand> overdue(Ticket ticket) {

@@ -49,6 +49,7 @@ public class TicketService {
     private final ObjectProvider<ResolutionPhotos> resolutionPhotos;
     private final OfficeSettings community;
     private final Reassignments reassignments;
+    private final RepairChecks repairChecks;
     private final ObjectProvider<SharedTickets> shared;
     private final List<TicketListener> listeners;
     private final TransactionalOperator transaction;
@@ -429,6 +430,7 @@ public class TicketService {
         return reassignments
                 .deadlinesFor(ticket)
                 .map(deadlines -> new Lifecycle(deadlines).apply(ticket, ticketCommand, now()))
+                .map(repairChecks::withoutPointlessCheck)
                 .flatMap(next -> save(next, ticketCommand));
     }
 

@@ -152,6 +152,16 @@ class ResidentTicketController {
                         : changes.rate(ticket, score, mark.words()));
     }
 
+    @PostMapping("/r/t/{token}/check/fine")
+    Mono<String> confirmRepair(@PathVariable String token) {
+        return changeTicket(token, changes::confirmRepair);
+    }
+
+    @PostMapping("/r/t/{token}/check/broken")
+    Mono<String> reopenRepair(@PathVariable String token) {
+        return changeTicket(token, changes::reopenRepair);
+    }
+
     @PostMapping("/r/t/{token}/words")
     Mono<String> add(
             @PathVariable String token,

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param status the status, worded as in the chat
  * @param steps the history, latest first
  * @param rating whether to ask for a rating
+ * @param checking whether to ask if the repair has lasted
  * @param mark the latest rating, or null
  * @param withdrawable whether the ticket can still be withdrawn
  * @param restorable whether the resident can still take the withdrawal back
@@ -23,6 +24,7 @@ record TicketView(
         List<Step> steps,
         List<Attachment> media,
         boolean rating,
+        boolean checking,
         @Nullable Integer mark,
         boolean withdrawable,
         boolean restorable) {

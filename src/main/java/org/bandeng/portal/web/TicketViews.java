@@ -17,6 +17,7 @@ import org.bandeng.conversation.history.Attachments;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.MergedTickets;
+import org.bandeng.ticket.RepairChecks;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
@@ -39,6 +40,7 @@ class TicketViews {
     private final TicketRepository tickets;
     private final MergedTickets merges;
     private final SurveyService surveys;
+    private final RepairChecks repairChecks;
     private final Attachments attachments;
     private final StaffRepository staff;
     private final PublishedDialogs dialogs;
@@ -97,6 +99,7 @@ class TicketViews {
                 steps,
                 media,
                 asked.stream().anyMatch(survey -> survey.score() == null) && ticket.allows(TicketAction.RATE),
+                repairChecks.awaitsAnswer(ticket, history),
                 mark,
                 ticket.allows(TicketAction.WITHDRAW),
                 ticket.isRestorableByReporter(clock.instant()));

@@ -120,6 +120,12 @@ public record RequestKind(String id, @Nullable Predicate<String> words, Level le
         return BY_CATEGORY.getOrDefault(category, List.of(whole(category)));
     }
 
+    /** Returns whether a repairer is among those who usually do it. A kind without a usual trade may be a repair too. */
+    public static boolean mayBeRepair(String category, String summary) {
+        List<Trade> usual = of(category, summary).trades;
+        return usual.isEmpty() || usual.contains(REPAIRER);
+    }
+
     static RequestKind of(String category, String summary) {
         return in(category).stream()
                 .filter(kind -> kind.words == null || kind.words.test(summary))

@@ -176,3 +176,19 @@ works-inspection-title: 监督施工
 works-inspection: 请到{place}看看“{title}”做得怎么样，拍一张照片。
 
 mine-signed-up: 报名：{title}
+# 模板消息里加在标题前面。
+label-activity-invitation: 有活动：
+label-duty-invitation: 请邻居轮值：
+label-activity-reminder: 快开始了：
+label-activity-moved-up: 您排上了：
+label-activity-changed: 有改动：
+label-activity-progress: 有新消息：
+label-activity-done: 结束了：
+label-activity-cancelled: 取消了：
+label-duty-reminder: 该您值班了：
+label-duty-swap: 能替一次吗？
+label-duty-replaced: 有人接班：
+label-works-announced: 施工提醒：
+label-works-complaint: 有居民反映：
+label-activity-slots: 请您选一项：
+label-works-linked: 可能和施工有关：

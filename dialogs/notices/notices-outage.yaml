@@ -34,6 +34,11 @@ outage-other-elsewhere: 另一条（{place}）不涉及您家。
 # 居民还有别的通知时，加在每条消息后面。
 outage-also: 另有一条{title}通知照旧：{place}，{time}。
 # 加在模板消息的第一个 thing 字段前面。
+label-outage-announced: 通知：
+label-outage-changed: 有改动：
+label-outage-restored: 提前结束：
+label-outage-over: 应已恢复：
+label-outage-cancelled: 取消了：
 label-outage-reminder: 提醒：
 label-outage-continues: 仍然有效：
 label-outage-excluded: 不涉及您家了：

@@ -53,3 +53,12 @@ volunteer-note-problem: 志愿者{name}说有问题，请跟进。{note}
 volunteer-note-added: 志愿者{name}补充：{note}
 
 mine-helped: 帮忙：{title}
+# 模板消息里加在标题前面。
+label-volunteer-request: 能帮个忙吗？
+label-volunteer-task: 麻烦您去一趟：
+label-volunteer-news: 有新消息：
+label-volunteer-coming: 志愿者会来：
+label-volunteer-not-coming: 志愿者来不了：
+label-volunteer-thanks: 不用再跑了：
+label-volunteer-thanked: 谢谢您帮忙：
+label-volunteer-late: 已经有人去了：

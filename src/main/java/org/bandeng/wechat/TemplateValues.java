@@ -12,8 +12,8 @@ import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.wechat.TemplateField.Kind;
 
 /**
- * Fills the fields of a template. Offices choose their own templates, which may lack the label, the gist or the place. So this class
- * adds them. Pure.
+ * Fills the fields of a template. Offices choose their own templates, which may lack the label, the detail, the gist or the place. So
+ * this class adds them. Pure.
  *
  * @param facts the value of each placeholder; empty if there is none
  * @param needsPlace whether the place is added if no field has it
@@ -21,6 +21,9 @@ import org.bandeng.wechat.TemplateField.Kind;
 record TemplateValues(List<TemplateField> fields, UnaryOperator<String> facts, boolean needsPlace) {
 
     private static final String PLACE = "{" + NoticeTemplates.PLACE + "}";
+
+    private static final String STATUS = "{ticket.status}";
+    private static final String NOTE = "{note}";
 
     /** The length of a {@code thing} field. */
     private static final int LONGEST_TEXT = 20;
@@ -66,9 +69,31 @@ record TemplateValues(List<TemplateField> fields, UnaryOperator<String> facts, b
     /** Other fields are too short for a gist, or take only the categories that they list. */
     private String textOf(TemplateField field) {
         String text = field.value().text();
-        return field.kind() == Kind.THING && !facts.apply(NoticeTemplates.GIST).isEmpty()
-                ? text.replace("{ticket.title}", "{" + NoticeTemplates.GIST + "}")
-                : text;
+        if (field.kind() != Kind.THING) {
+            return text;
+        }
+        return withDetail(
+                field,
+                facts.apply(NoticeTemplates.GIST).isEmpty()
+                        ? text
+                        : text.replace("{ticket.title}", "{" + NoticeTemplates.GIST + "}"));
+    }
+
+    /** Without a text field for the status, only a note follows the label, because half an instruction would be of no use. */
+    private String withDetail(TemplateField field, String text) {
+        String detail = facts.apply(NoticeTemplates.DETAIL);
+        boolean isNote = detail.equals(facts.apply("note"));
+        if (detail.isEmpty() || (isNote && hasText(NOTE))) {
+            return text;
+        }
+        if (hasText(STATUS)) {
+            return text.replace(STATUS, "{" + NoticeTemplates.DETAIL + "}");
+        }
+        return isNote && !labelOf(field).isEmpty() ? text + " " + NOTE : text;
+    }
+
+    private boolean hasText(String placeholder) {
+        return texts().anyMatch(field -> field.value().text().contains(placeholder));
     }
 
     private String line(TemplateField field, String before, String after) {

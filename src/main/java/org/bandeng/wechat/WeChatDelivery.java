@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
-import org.bandeng.dialog.Template;
 import org.bandeng.media.MediaService;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.Delivery;
@@ -14,7 +13,6 @@ import org.bandeng.notification.Delivery.Outcome;
 import org.bandeng.notification.DeliveryRoute;
 import org.bandeng.notification.MessageQuota;
 import org.bandeng.notification.NoticeSource;
-import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.notification.PendingMessage;
 import org.bandeng.notification.staff.MaskedNumbers;
 import org.bandeng.wechat.rights.AccountRights;
@@ -84,13 +82,7 @@ class WeChatDelivery implements Delivery {
     }
 
     private TemplateMessage template(PendingMessage message, DeliveryRoute route) {
-        Template label = texts.notices().wording().get(NoticeTemplates.LABEL + "-" + message.notice());
-        return templates.fill(
-                label == null
-                        ? message
-                        : message.withFact(NoticeTemplates.LABEL, label.fill(name -> message.facts()
-                                .getOrDefault(name, ""))),
-                route);
+        return templates.fill(TemplateLabels.addTo(message, texts.notices()), route);
     }
 
     private Mono<ServiceMessage> message(PendingMessage pendingMessage) {

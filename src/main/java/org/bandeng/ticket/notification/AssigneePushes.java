@@ -156,6 +156,7 @@ class AssigneePushes {
         facts.put("summary", ticket.shortSummary());
         facts.put("time", formatter.timestamp(push.event.at()));
         facts.put("note", note(push));
+        facts.put(NoticeTemplates.WORDING, wording(push));
         if (ticket.isForToday() && CALLS_TO_WORK.contains(push.notice)) {
             facts.put(NoticeTemplates.LABEL_PREFIX, dialogs.notices().render("work-today-label", facts));
         }

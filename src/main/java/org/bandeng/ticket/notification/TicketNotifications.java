@@ -24,6 +24,7 @@ import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.RatingParser;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.notification.AccountChannels;
+import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.notification.Outbox;
 import org.bandeng.notification.OutgoingMessage;
 import org.bandeng.publishing.PublishedDialogs;
@@ -244,6 +245,9 @@ class TicketNotifications {
             Resident resident,
             PlaceDirectory directory) {
         Map<String, String> facts = variables(ticket, event, notice, staffName, resident);
+        if (!wording(notice, event).equals(notice)) {
+            facts.put(NoticeTemplates.WORDING, wording(notice, event));
+        }
         boolean asks = WITH_SURVEY.contains(notice) && !resident.openId().isCaller();
         return OutgoingMessage.ofEvent(
                 resident.id(),
@@ -336,7 +340,9 @@ class TicketNotifications {
                         ? formatter.forResidents().statusWithDeadline(ticket, dialogs.notices())
                         : INTERNAL_NOTES.contains(event.action()) ? "" : noteFor(resident, ticket, event));
         facts.put("time", formatter.timestamp(event.at()));
-
+        if (!ticket.urgent() && !Confidentiality.of(dialogs.scripts()).covers(ticket)) {
+            facts.put(NoticeTemplates.QUOTABLE, "true");
+        }
         if (resident.id().equals(ticket.resident()) && !resident.openId().isCaller()) {
             links.pageOf(ticket).ifPresent(page -> facts.put("page", page));
         }

@@ -62,6 +62,17 @@ public class NoticeHistory {
                       and d.status <> 'failed' and coalesce(d.channel, 'service') in ('service', 'passive', 'wecom'))""", ticket, recipient, notice);
     }
 
+    /**
+     * Keeps the fields of the card that stands for a message, one on each line. They are one of its facts, so that whatever erases
+     * the message erases them too.
+     */
+    public Mono<Void> recordCard(long messageId, String fields) {
+        return sql.execute(
+                "update message set facts = facts || jsonb_build_object('card', $2::text) where id = $1 and content <> ''",
+                messageId,
+                fields);
+    }
+
     /** A notification that a member of the staff got in WeChat. */
     public record StaffNotification(ResidentId resident, String notice) {}
 }

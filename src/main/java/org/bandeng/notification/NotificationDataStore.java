@@ -16,7 +16,7 @@ class NotificationDataStore implements PersonalDataStore {
     /** Takes the fact {@code name} out of a message. A surname alone stays in the text, because 周 is also part of 周三. */
     static final String WITHOUT_NAME = """
             content = case when length(facts ->> 'name') > 1 then replace(content, facts ->> 'name', '××') else content end,
-            facts = facts - 'named' || '{"name": "××"}'""";
+            facts = facts - 'named' - 'card' || '{"name": "××"}'""";
 
     private final Sql sql;
 

@@ -306,6 +306,7 @@ public class Outbox {
     /** Holds a message that WeChat accepted but then reported as undelivered. */
     Mono<Void> markUndelivered(long messageId, String problem) {
         return sql.execute("""
+                        with unseen as (update message set facts = facts - 'card' where id = $2)
                         update delivery set status = 'held', problem = $1
                         where message_id = $2 and status in ('sent', 'unconfirmed')""", problem, messageId);
     }

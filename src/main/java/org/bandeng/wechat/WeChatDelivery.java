@@ -6,12 +6,14 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.OpenId;
+import org.bandeng.data.StoreTimeouts;
 import org.bandeng.media.MediaService;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.Delivery;
 import org.bandeng.notification.Delivery.Outcome;
 import org.bandeng.notification.DeliveryRoute;
 import org.bandeng.notification.MessageQuota;
+import org.bandeng.notification.NoticeHistory;
 import org.bandeng.notification.NoticeSource;
 import org.bandeng.notification.PendingMessage;
 import org.bandeng.notification.staff.MaskedNumbers;
@@ -43,12 +45,14 @@ class WeChatDelivery implements Delivery {
     private final NoticeSource texts;
     private final AccountRights rights;
     private final RepairLinks repairLinks;
+    private final NoticeHistory history;
+    private final StoreTimeouts timeouts;
 
     @Override
     public Mono<Outcome> deliver(PendingMessage pendingMessage, DeliveryRoute route) {
         return maskedNumbers
                 .complete(pendingMessage)
-                .flatMap(message -> send(message, route))
+                .flatMap(message -> send(message, pendingMessage, route))
                 .<Outcome>map(Outcome.Sent::new)
                 .onErrorResume(problem -> isChannelDenied(problem)
                         ? rights.deny(route.channel())
@@ -66,12 +70,10 @@ class WeChatDelivery implements Delivery {
     }
 
     /** Sends a message and returns WeChat's message id, or an empty string if there is none. */
-    private Mono<String> send(PendingMessage pendingMessage, DeliveryRoute route) {
+    private Mono<String> send(PendingMessage pendingMessage, PendingMessage stored, DeliveryRoute route) {
         boolean urgent = pendingMessage.urgent();
         return switch (route.channel()) {
-            case TEMPLATE ->
-                api.sendTemplate(template(pendingMessage, route), "m" + pendingMessage.messageId(), urgent);
-            case SUBSCRIBE -> api.sendSubscribe(template(pendingMessage, route), urgent);
+            case TEMPLATE, SUBSCRIBE -> sendCard(pendingMessage, stored, route);
             case SERVICE ->
                 message(pendingMessage)
                         .flatMap(message -> api.send(pendingMessage.openId(), message, pendingMessage.aiMade(), urgent))
@@ -81,8 +83,26 @@ class WeChatDelivery implements Delivery {
         };
     }
 
-    private TemplateMessage template(PendingMessage message, DeliveryRoute route) {
-        return templates.fill(TemplateLabels.addTo(message, texts.notices()), route);
+    /** Records the card for staff if it has arrived or may have. A failure of that record must not cause a second card. */
+    private Mono<String> sendCard(PendingMessage message, PendingMessage stored, DeliveryRoute route) {
+        TemplateMessage card = templates.fill(TemplateLabels.addTo(message, texts.notices()), route);
+        String fields = MaskedNumbers.maskedIn(String.join("\n", card.data().values()), stored);
+        Mono<Void> recorded = Mono.defer(() -> history.recordCard(message.messageId(), fields))
+                .timeout(timeouts.delivery())
+                .onErrorComplete();
+        return (route.channel() == Channel.TEMPLATE
+                        ? api.sendTemplate(card, "m" + message.messageId(), message.urgent())
+                        : api.sendSubscribe(card, message.urgent()))
+                .onErrorResume(
+                        problem -> mayHaveArrived(outcome(problem, message, route)),
+                        problem -> recorded.then(Mono.error(problem)))
+                .delayUntil(id -> recorded);
+    }
+
+    private static boolean mayHaveArrived(Outcome outcome) {
+        return outcome instanceof Outcome.Sent
+                || outcome instanceof Outcome.Unconfirmed
+                || outcome instanceof Outcome.InReview;
     }
 
     private Mono<ServiceMessage> message(PendingMessage pendingMessage) {

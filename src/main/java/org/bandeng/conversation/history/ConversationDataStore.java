@@ -29,13 +29,16 @@ class ConversationDataStore implements PersonalDataStore {
                 "update message set media_id = null where media_id in (select id from media where resident_id = $1)");
     }
 
-    /** This includes the notifications that still wait, because they are sent from their messages. */
+    /**
+     * This includes the notifications that still wait, because they are sent from their messages. A card goes altogether, because it
+     * may end in half a name.
+     */
     @Override
     public Mono<Void> redact(Redaction redaction) {
         return sql.execute("""
                 with turns as (update dialog_turn set inputs = redact(inputs, $1), trace = redact(trace::jsonb, $1)::json, state = redact(state, $1)
                     where resident_id = any($4::bigint[]) and concat(inputs, trace, state) ~ $1)
-                update message set content = redact(content, $1), original_content = redact(original_content, $1), facts = redact(facts, $1),
+                update message set content = redact(content, $1), original_content = redact(original_content, $1), facts = redact(facts - 'card', $1),
                     question = redact(question, $1), interpretation = redact(interpretation, $1)
                 where (ticket_id = any($2::bigint[]) or resident_id = any($4::bigint[]) and ticket_id is null
                         or kind = 'sealed' and facts ->> 'ticket.number' = any($3::bigint[]::text[]))

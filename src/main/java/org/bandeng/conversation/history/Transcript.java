@@ -34,6 +34,7 @@ public class Transcript {
      * @param delivery pending, sending, sent, held, failed or unconfirmed; empty for inbound messages
      * @param channel passive, service, subscribe or template; empty for inbound or unsent messages
      * @param problem why it was not sent; empty if there is no problem
+     * @param card the fields of the template that WeChat has or may have taken for it, one on each line; empty if none is recorded
      * @param correctedBy the name of who last changed the transcript of a voice message; empty if nobody did
      * @param original the transcript before the first change
      */
@@ -49,6 +50,7 @@ public class Transcript {
             String delivery,
             String channel,
             String problem,
+            String card,
             String correctedBy,
             String original,
             Instant at) {}
@@ -65,6 +67,7 @@ public class Transcript {
                                    coalesce(e.status, '') as media_status, case when d.status = 'failed' and d.problem = $4 then 'outdated'
                                        else coalesce(d.status, case when m.reply_to is null then '' else 'sent' end) end as delivery,
                                    coalesce(d.channel, case when m.reply_to is not null and d.status is null then 'passive' else '' end) as channel, coalesce(d.problem, '') as problem,
+                                   coalesce(m.facts ->> 'card', '') as card,
                                    coalesce((select name from staff where id = m.corrected_by), '') as corrected_by, coalesce(m.original_content, '') as original
                             from message m left join delivery d on d.message_id = m.id left join media e on e.id = m.media_id
                             where m.resident_id = $1 and m.kind <> 'report' and ($2 or m.notice not like 'work-%')

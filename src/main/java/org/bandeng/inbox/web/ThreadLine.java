@@ -1,6 +1,7 @@
 package org.bandeng.inbox.web;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.chinese.Markup;
@@ -33,8 +34,11 @@ public record ThreadLine(Transcript.Line line, String time, boolean canResend) {
         return new ThreadLine(line, times.show(line.at()), canResend);
     }
 
-    /** Returns the text. Link URLs are removed from outgoing messages because they are only for the resident. */
+    /** Returns the text, or the card that went in its place. Link URLs are removed from outgoing messages because they are only for the resident. */
     public String words() {
+        if (isReplacedByCard()) {
+            return String.join(" / ", cardFields());
+        }
         return line.inbound() ? line.text() : Markup.withLinkCaptions(line.text());
     }
 
@@ -55,9 +59,22 @@ public record ThreadLine(Transcript.Line line, String time, boolean canResend) {
 
     /** Returns whether it has arrived word for word. A template carries only a part. */
     public boolean arrivedWhole() {
-        return line.delivery().equals("sent")
-                && !line.channel().equals("template")
-                && !line.channel().equals("subscribe");
+        return line.delivery().equals("sent") && !wentAsCard();
+    }
+
+    /** Returns whether a card went out, and the text will not follow. */
+    public boolean wentAsCard() {
+        return (line.delivery().equals("sent") || line.delivery().equals("unconfirmed"))
+                && (line.channel().equals("template") || line.channel().equals("subscribe"));
+    }
+
+    /** Returns whether only the card is shown. What staff have typed stays, because the resident reads it on the ticket's page. */
+    public boolean isReplacedByCard() {
+        return wentAsCard() && !line.card().isEmpty() && !line.author().equals("staff");
+    }
+
+    public List<String> cardFields() {
+        return line.card().lines().toList();
     }
 
     /** Returns the sender type, which determines the bubble's position and style. */

@@ -2,6 +2,7 @@ package org.bandeng.notification.staff;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.PhoneContacts.ContactDetails;
@@ -36,6 +37,14 @@ public class MaskedNumbers {
                 .filter(phone -> !phone.isEmpty())
                 .map(phone -> withNumber(message, phone))
                 .defaultIfEmpty(message);
+    }
+
+    /** Masks the number again in what was sent for a message. A card may have cut it, so any long run of digits counts. */
+    public static String maskedIn(String sent, PendingMessage stored) {
+        return stored.facts().containsKey(OWNER)
+                ? sent.replaceAll(
+                        "[0-9]{7,}", Matcher.quoteReplacement(stored.facts().getOrDefault(PHONE, "")))
+                : sent;
     }
 
     private static PendingMessage withNumber(PendingMessage message, String phone) {

@@ -41,7 +41,7 @@ class ThreadLineTest {
 
     private static ThreadLine line(boolean inbound, String kind, String text) {
         return new ThreadLine(
-                new Transcript.Line(1, inbound, "", null, kind, text, null, "", "", "", "", "", "", Instant.EPOCH),
+                new Transcript.Line(1, inbound, "", null, kind, text, null, "", "", "", "", "", "", "", Instant.EPOCH),
                 "09:00",
                 false);
     }

@@ -101,6 +101,7 @@ public final class ScaleBenchmark {
             Object year = program.value("select count(*) from ticket where opened_at >= '" + first + "'");
             page("30 days", "/inbox/figures");
             page("a year of " + year + " tickets", "/inbox/figures?from=" + first);
+            page("the ratings of that year", "/inbox/figures/ratings?from=" + first);
         }
         if (parts.contains("export")) {
             export("/inbox/open-tickets.csv", Duration.ZERO);

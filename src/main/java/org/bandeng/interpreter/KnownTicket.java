@@ -137,6 +137,11 @@ public record KnownTicket(
         return status == Status.RESOLVED || status == Status.CLOSED;
     }
 
+    /** Returns whether its survey is unanswered and its resolution stands. After a reopening, only a stated score rates it. */
+    public boolean awaitsVerdict() {
+        return surveyed != null && !isOpen();
+    }
+
     /** Returns whether it is a question that waits for an answer, so that nobody is to come. */
     public boolean isEnquiry(Scripts scripts) {
         return scripts.named(script).filter(Script::answersQuestions).isPresent();

@@ -38,9 +38,15 @@ public class ResidentTicketService {
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
 
-    /** A low score also hands the conversation over to staff. */
-    public Mono<String> rate(Ticket ticket, int score, @Nullable String words) {
-        return change(ticket, () -> surveys.rate(ticket.resident(), ticket.number(), score)
+    /**
+     * A low score also hands the conversation over to staff.
+     *
+     * @param version the ticket's version that the page showed; null for the present one
+     */
+    public Mono<String> rate(Ticket ticket, int score, @Nullable String words, @Nullable Integer version) {
+        int seen = version == null ? SurveyService.LATEST_VERSION : version;
+        return change(ticket, () -> surveys.findUnanswered(ticket.resident(), ticket.number(), seen)
+                .flatMap(survey -> surveys.rateAsSeen(ticket.resident(), ticket.number(), score, seen))
                 .flatMap(rated -> remark(ticket, words)
                         .then(rated.low() ? residents.handOver(ticket.resident()) : Mono.empty())
                         .thenReturn(thanks(rated)))

@@ -185,7 +185,7 @@ public class TopicService implements JobHandler {
                 .then(comment(id, resident, TopicEntry.Kind.FEEDBACK, "", words))
                 .then(topics.reports(id).collectList())
                 .flatMapIterable(reports -> reports)
-                .concatMap(number -> surveys.rate(resident, number, score)
+                .concatMap(number -> surveys.rateIfFinished(resident, number, score)
                         .delayUntil(
                                 rated -> words.isBlank() ? Mono.empty() : surveys.addComment(resident, number, words)))
                 .reduce(false, (reopened, rated) -> reopened || rated.reopened());

@@ -1,6 +1,9 @@
 package org.bandeng.interpreter.command;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Utility;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.Input;
@@ -103,8 +106,25 @@ public sealed interface GeneralCommand extends Command {
     /** Asks for a ticket by a number that is not among the recent ones. */
     record LookUpTicket(String number) implements GeneralCommand {}
 
-    /** Rates a ticket with a button of its survey, however old that is. */
-    record TapRating(String ticket, int score) implements GeneralCommand {}
+    /**
+     * Rates a ticket with a button of its survey, however old that is.
+     *
+     * @param version that of the ticket when the button was sent
+     */
+    record TapRating(String ticket, int score, int version) implements GeneralCommand {
+
+        private static final TextPattern ID = TextPattern.compile("rate:([0-9]{2,15}):([1-5])(?::([0-9]{1,9}))?");
+
+        /** Reads rate:TICKET:SCORE:VERSION. A button of an earlier release has no version, and rates the latest resolution. */
+        public static Optional<TapRating> of(String id) {
+            return Optional.of(ID.matcher(id))
+                    .filter(Matcher::matches)
+                    .map(parts -> new TapRating(
+                            parts.group(1),
+                            Integer.parseInt(parts.group(2)),
+                            parts.group(3) == null ? Integer.MAX_VALUE : Integer.parseInt(parts.group(3))));
+        }
+    }
 
     /** Is angry, but about no ticket. If the words name a problem, their analysis names its script. */
     record Complain(Input.Words words) implements GeneralCommand {}

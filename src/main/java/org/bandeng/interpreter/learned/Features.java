@@ -276,7 +276,7 @@ final class Features {
     private List<String> relation(Part part, KnownTicket ticket) {
         String place = placeRelation(part, ticket);
         return List.of(
-                "status" + ticket.status() + ticket.relation() + (ticket.surveyed() != null) + ticket.rated(),
+                "status" + ticket.status() + ticket.relation() + ticket.awaitsVerdict() + ticket.rated(),
                 "age" + bucket((double) ticket.told().toMinutes(), MINUTES) + ticket.isOpen(),
                 "category" + bucket(part.probabilityOf(ticket.script()), PROBABILITIES),
                 "other" + bucket(otherFault(part, ticket.script()), PROBABILITIES),

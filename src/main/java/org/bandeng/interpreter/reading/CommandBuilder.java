@@ -285,8 +285,10 @@ public final class CommandBuilder {
         if (ticket.surveyed() == null) {
             return corrects ? new FollowUpCommand.Rate(ticket, guessed, false, "", words) : null;
         }
-        return new FollowUpCommand.Rate(
-                ticket, open ? 0 : named.orElse(guessed), !open && named.isPresent(), text, words);
+        boolean sure = !open && named.isPresent();
+        return sure || ticket.awaitsVerdict()
+                ? new FollowUpCommand.Rate(ticket, open ? 0 : named.orElse(guessed), sure, text, words)
+                : null;
     }
 
     private Optional<Command> general(Label label, Input.Words words) {

@@ -33,30 +33,28 @@ import org.bandeng.notification.ChatQuestion;
 /** Reads what needs no model: taps, codes, numbers, the scripts' start phrases and the exact words of an answer. */
 public record ExactCommands(Situation situation, Message message, List<Command> found) {
 
-    /** The id of a tapped survey choice: rate:TICKET:SCORE. */
-    private static final TextPattern TAPPED_RATING = TextPattern.compile("rate:([0-9]{2,15}):([1-5])");
-
     private static final TextPattern TAPPED_FEATURE =
             TextPattern.compile("([a-z-]{1,40}):([0-9]{1,18})(?::(.{0,40}))?");
 
     /** A longer text that holds a slot's value may say more, so a model reads it. */
     private static final int LONGEST_BARE_ANSWER = 6;
 
-    Optional<Command> tapped() {
-        Matcher rating = TAPPED_RATING.matcher(message.tap());
-        if (rating.matches()) {
-            int score = Integer.parseInt(rating.group(2));
-            // A second tap soon after the first one corrects it.
+    List<Command> tapped() {
+        GeneralCommand.TapRating rating =
+                GeneralCommand.TapRating.of(message.tap()).orElse(null);
+        if (rating != null) {
+            // If the button's survey is answered, a second tap soon after the first one corrects it.
             return situation
-                    .ticket(rating.group(1))
+                    .ticket(rating.ticket())
                     .filter(ticket -> ticket.rated() && ticket.surveyed() == null)
-                    .<Command>map(ticket -> new FollowUpCommand.Rate(ticket, score, true, "", message.words()))
-                    .or(() -> Optional.of(new GeneralCommand.TapRating(rating.group(1), score)));
+                    .map(ticket -> List.<Command>of(
+                            rating, new FollowUpCommand.Rate(ticket, rating.score(), true, "", message.words())))
+                    .orElse(List.of(rating));
         }
         if (message.tap().startsWith("answer:") && situation.dialog().top() != null) {
-            return Optional.of(new DialogCommand.Answer(message.words()));
+            return List.of(new DialogCommand.Answer(message.words()));
         }
-        return ofId(message.tap(), GeneralCommand.Feature.Trigger.TAP);
+        return ofId(message.tap(), GeneralCommand.Feature.Trigger.TAP).stream().toList();
     }
 
     /** An id with a colon names a question. A button of the account's menu has none, and is read like its caption. */

@@ -139,7 +139,10 @@ class ResidentTicketController {
     }
 
     /** The data of the rating form. */
-    record RatingForm(@Nullable Integer score, @Nullable String words) {}
+    record RatingForm(
+            @Nullable Integer score,
+            @Nullable String words,
+            @Nullable Integer version) {}
 
     @PostMapping("/r/t/{token}/rating")
     Mono<String> rate(@PathVariable String token, @ModelAttribute RatingForm mark) {
@@ -149,7 +152,7 @@ class ResidentTicketController {
                 WebComments.normalize(mark.words()),
                 ticket -> score == null || score < 1 || score > 5
                         ? Mono.just("no-mark")
-                        : changes.rate(ticket, score, mark.words()));
+                        : changes.rate(ticket, score, mark.words(), mark.version()));
     }
 
     @PostMapping("/r/t/{token}/check/fine")

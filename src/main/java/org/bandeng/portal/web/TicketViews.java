@@ -98,7 +98,8 @@ class TicketViews {
                 time(ticket.openedAt()),
                 steps,
                 media,
-                asked.stream().anyMatch(survey -> survey.score() == null) && ticket.allows(TicketAction.RATE),
+                asked.stream().limit(1).anyMatch(survey -> survey.score() == null)
+                        && (ticket.status().isOpen() || ticket.allows(TicketAction.RATE)),
                 repairChecks.awaitsAnswer(ticket, history),
                 mark,
                 ticket.allows(TicketAction.WITHDRAW),

@@ -29,6 +29,7 @@ import org.bandeng.ticket.Labels;
 import org.bandeng.ticket.LoadedTickets;
 import org.bandeng.ticket.StoredTicket;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TriageService;
 import org.bandeng.ticket.appointment.Appointment;
@@ -96,12 +97,12 @@ class KnownTickets implements TicketSource, ArrivalSource {
                                 order by (urgent and open) desc, updated_at desc limit %1$d) t
                    where who.staff and s.resident_id = who.sender_id and t.status = 'resolved')) k,
             lateral (%2$s where t.id = k.id offset 0) t,
-            lateral (select max(asked_at + (
+            lateral (select case when (array_agg(score order by id desc))[1] is null then max(asked_at + (
                          select coalesce(d.sent_at, d.due_at) - m.created_at from message m join delivery d on d.message_id = m.id
                          where m.ticket_id = t.id and m.resident_id = who.sender_id and starts_with(m.choices, 'rate:')
                            and m.created_at >= asked_at and not exists (select from message next where next.ticket_id = t.id
                                    and next.resident_id = m.resident_id and next.id > m.id and next.notice in ('resolved', 'explained'))
-                               and %3$s order by m.id limit 1)) filter (where score is null) as survey_at,
+                               and %3$s order by m.id limit 1)) filter (where score is null) end as survey_at,
                      -- A rating cannot be corrected once the next survey is on its way.
                     case when (array_agg(score order by id desc))[1] is not null then max(answered_at) end as rated_at
                  from survey where ticket_id = t.id and resident_id = who.sender_id) surveys
@@ -245,9 +246,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
                     progress(),
                     Duration.between(toldAt, now),
                     Duration.between(ticket.updatedAt(), now),
-                    surveyAt == null || surveyAt.plus(SURVEY_LIFE).isBefore(now)
-                            ? null
-                            : Duration.between(surveyAt, now),
+                    surveyed(now),
                     ratedAt != null && ratedAt.plus(CORRECTION_WINDOW).isAfter(now),
                     0,
                     mayRead && ticket.status().isOpen() ? visit(now, zone) : KnownTicket.Visit.NONE,
@@ -256,6 +255,17 @@ class KnownTickets implements TicketSource, ArrivalSource {
                     false,
                     ticket.labels().priority() == Labels.Priority.TODAY,
                     KnownTicket.LastWord.valueOf(lastWord));
+        }
+
+        /** Once a reopened ticket is being worked on, a bare number more likely answers its assignee. */
+        private @Nullable Duration surveyed(Instant now) {
+            Ticket ticket = stored.ticket();
+            boolean open = ticket.status().isOpen();
+            boolean answerable = open ? !lastWord.equals("ASSIGNEES") : ticket.allows(TicketAction.RATE);
+            Duration life = open ? KnownTicket.REPLY_WINDOW : SURVEY_LIFE;
+            return surveyAt == null || !answerable || surveyAt.plus(life).isBefore(now)
+                    ? null
+                    : Duration.between(surveyAt, now);
         }
 
         private KnownTicket.Visit visit(Instant now, ZoneId zone) {

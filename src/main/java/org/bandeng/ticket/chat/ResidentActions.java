@@ -9,8 +9,10 @@ import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.history.StaffWaits;
+import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.RatingParser;
+import org.bandeng.interpreter.command.GeneralCommand.TapRating;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.survey.SurveyService;
 import org.springframework.stereotype.Component;
@@ -66,8 +68,12 @@ class ResidentActions {
     }
 
     Mono<Map<String, String>> rate(DialogAction.Rate rate, MessageContext context) {
-        return Mono.justOrEmpty(TicketNumber.parse(rate.ticket()))
-                .flatMap(number -> surveys.rate(context.resident().id(), number, rate.score()))
+        // A button names its resolution, although the ticket may have been resolved again or merged since.
+        TapRating asked = TapRating.of(
+                        context.content() instanceof InboundMessage.Content.Text said ? said.choice() : "")
+                .orElseGet(() -> new TapRating(rate.ticket(), rate.score(), SurveyService.LATEST_VERSION));
+        return Mono.justOrEmpty(TicketNumber.parse(asked.ticket()))
+                .flatMap(number -> surveys.rateAsSeen(context.resident().id(), number, rate.score(), asked.version()))
                 .defaultIfEmpty(new SurveyService.RatingResult(false, false))
                 .flatMap(rated -> {
                     Map<String, String> known =

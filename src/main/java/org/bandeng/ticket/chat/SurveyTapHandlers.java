@@ -28,7 +28,7 @@ class SurveyTapHandlers implements CommandHandlers {
     public List<CommandHandler<?>> handlers() {
         return List.of(CommandHandler.of(
                 GeneralCommand.TapRating.class, (tap, context) -> Mono.justOrEmpty(TicketNumber.parse(tap.ticket()))
-                        .flatMap(ticket -> surveys.findUnanswered(context.sender(), ticket))
+                        .flatMap(ticket -> surveys.findUnanswered(context.sender(), ticket, tap.version()))
                         .flatMap(survey -> actions.execute(new DialogAction.FindTicket(tap.ticket()), context))
                         .flatMap(ticket -> dialogs.runTurn(
                                 context,

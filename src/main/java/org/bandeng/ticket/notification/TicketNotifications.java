@@ -308,7 +308,7 @@ class TicketNotifications {
         Map<String, String> choices = new LinkedHashMap<>();
         for (int score = 5; score >= 1; score--) {
             choices.put(
-                    "rate:%s:%d".formatted(ticket.number(), score),
+                    "rate:%s:%d:%d".formatted(ticket.number(), score, ticket.version()),
                     resident.writesEnglish() && score <= english.size()
                             ? english.get(score - 1)
                             : RatingParser.CAPTIONS.get(score));

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ratings of one ticket, from its reporter and its followers.
  *
- * @param all the ratings in the order in which they were given, also those from before a reopening
+ * @param all the ratings by resolution and then in the order in which they were given, also those from before a reopening
  * @param mark the one figure for a list: the lowest of each resident's latest rating, so that no content neighbour hides a complaint
  */
 public record Ratings(List<Rating> all, int mark) {

@@ -47,12 +47,21 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     /** The highest rating that counts as dissatisfied and can reopen the ticket. */
     public static final int LOW = 2;
 
+    /** Stands for a ticket's present version, where an answer does not tell which resolution it has seen. */
+    public static final int LATEST_VERSION = Integer.MAX_VALUE;
+
     /** How long a resident can correct a rating. */
     private static final Duration CORRECTION_WINDOW = Duration.ofHours(1);
 
     private static final String SELECT = """
             select s.id, t.number as ticket, s.asked_at, s.score, s.comment, s.resolver_id
             from survey s join ticket t on t.id = s.ticket_id\s""";
+
+    /** Selects the id of the last survey that resident $1 had been sent when ticket $2 had version $3. */
+    private static final String SEEN = """
+            (select max(seen.id) from survey seen join ticket on ticket.id = seen.ticket_id
+             where seen.resident_id = $1 and ticket.number = $2 and ($3 >= ticket.version or seen.asked_at <= (
+                 select max(at) from ticket_event where ticket_id = ticket.id and version <= $3)))""";
 
     private static final Read<TicketId, Answer> LATEST = new Read<>(TicketId.class, Answer.class, """
             select id, resident_id, score from survey
@@ -81,7 +90,8 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
         if (event.action() == TicketAction.REOPEN) {
-            return deleteUnanswered(ticket);
+            // A resolution that was entered by mistake takes its question back. Any other can still be rated.
+            return event.cause() == ChangeReason.UNDONE ? deleteUnanswered(ticket) : Mono.empty();
         }
         if (event.action() == TicketAction.LINK && !ticket.status().isOpen()) {
             // An undone merge has taken its reporters away, and they must not be asked about somebody else's ticket.
@@ -104,9 +114,10 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                         ticket.assignee()));
     }
 
-    /** Deletes the unanswered surveys of a reopened ticket. The next resolution creates new ones. */
     private Mono<Void> deleteUnanswered(Ticket ticket) {
-        return sql.execute("delete from survey where ticket_id = $1 and score is null", ticket.id());
+        return sql.execute("""
+                delete from survey where ticket_id = $1 and score is null and asked_at >= (
+                    select max(at) from ticket_event where ticket_id = $1 and type = 'resolve')""", ticket.id());
     }
 
     @Override
@@ -136,13 +147,10 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                         .orElse(stored)));
     }
 
-    /** Finds the resident's unanswered survey for a ticket. */
-    public Mono<Survey> findUnanswered(ResidentId resident, TicketNumber ticket) {
+    /** Finds the survey that the resident saw at a version of the ticket; empty if it is answered. */
+    public Mono<Survey> findUnanswered(ResidentId resident, TicketNumber ticket, int version) {
         return sql.queryFirst(
-                Survey.class,
-                SELECT + "where s.resident_id = $1 and t.number = $2 and s.score is null order by s.id desc limit 1",
-                resident,
-                ticket);
+                Survey.class, SELECT + "where s.score is null and s.id = " + SEEN, resident, ticket, version);
     }
 
     /** Returns each resident's latest answer about the repair of these tickets, or else their open survey. */
@@ -150,6 +158,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
         return sql.query(Answer.class, """
                 select distinct on (s.resident_id) s.id, s.resident_id, s.score from survey s join ticket t on t.id = s.ticket_id
                 where t.number = any($1::bigint[]) and s.asked_at >= $2 and t.outcome is distinct from 'explained'
+                  and (s.score is not null or not t.open)
                 order by s.resident_id, s.score is null, s.id desc""", numbers, askedSince);
     }
 
@@ -177,7 +186,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     public Mono<Map<TicketId, Ratings>> ratingsOf(List<Ticket> rated) {
         return sql.query(
                         Score.class,
-                        "select ticket_id, resident_id, score, resolver_id from survey where ticket_id = any($1::bigint[]) and score is not null order by answered_at, id",
+                        "select ticket_id, resident_id, score, resolver_id from survey where ticket_id = any($1::bigint[]) and score is not null order by asked_at, answered_at, id",
                         rated.stream().map(Ticket::id).toList())
                 .collect(Collectors.groupingBy(
                         Score::ticketId, Collectors.collectingAndThen(Collectors.toList(), SurveyService::ratings)));
@@ -226,18 +235,43 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                         .count()
                         .map(rated -> rated > 0))
                 .flatMap(rated -> rated.status().isOpen()
-                        ? correctRating(rated, actor(rated, resident), score)
+                        ? rateReopened(rated, actor(rated, resident), score)
                         : applyRating(rated, actor(rated, resident), score));
     }
 
-    /** A reopening deletes the unanswered surveys, so a rating of an open ticket replaces one that was retracted. */
-    private Mono<RatingResult> correctRating(Ticket reopened, Actor who, int score) {
-        boolean low = score <= low(reopened);
+    /** Like {@link #rate}, for the question at a version of the ticket. The rating of an earlier resolution changes no ticket. */
+    public Mono<RatingResult> rateAsSeen(ResidentId resident, TicketNumber number, int score, int version) {
+        Mono<Ticket> earlier = version == LATEST_VERSION
+                ? Mono.empty()
+                : sql.update("""
+                                update survey s set score = $4, answered_at = $5 where score is null
+                                  and asked_at < (select max(asked_at) from survey where ticket_id = s.ticket_id) and id =\s""" + SEEN, resident, number, version, score, clock.instant())
+                        .filter(rows -> rows > 0)
+                        .flatMap(rows -> tickets.byNumber(number));
+        return earlier.map(ticket -> new RatingResult(score <= low(ticket), false))
+                .switchIfEmpty(Mono.defer(() -> rate(resident, number, score)));
+    }
+
+    /** Like {@link #rate}, for a rating of something larger. It says nothing of a resolution that has been reopened. */
+    public Mono<RatingResult> rateIfFinished(ResidentId resident, TicketNumber number, int score) {
+        return tickets.byNumber(number)
+                .filter(ticket -> ticket.allows(TicketAction.RATE))
+                .flatMap(ticket -> rate(resident, number, score));
+    }
+
+    /** A reopened ticket stays open, unless low ratings have reopened it and are too few after a correction. */
+    private Mono<RatingResult> rateReopened(Ticket reopened, Actor who, int score) {
+        if (score <= low(reopened)) {
+            return tickets.history(reopened)
+                    .filter(event -> event.action() == TicketAction.REOPEN)
+                    .takeLast(1)
+                    .any(event -> event.cause() == ChangeReason.LOW_MARK)
+                    .map(byRatings -> new RatingResult(true, byRatings));
+        }
         return tally(reopened)
-                .filter(tally -> !low)
                 .flatMap(tally -> ticketService.getObject().undoReopening(reopened.number(), tally))
                 .flatMap(resolved -> applyRating(resolved, who, score))
-                .defaultIfEmpty(new RatingResult(low, low));
+                .defaultIfEmpty(new RatingResult(false, false));
     }
 
     /**

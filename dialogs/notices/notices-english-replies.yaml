@@ -149,6 +149,7 @@ english-parking-charger: charger {text}
 english-parking-noted: 'Added to ticket {ticket.number}: {list}. The people handling it can see this.'
 english-tickets-merged: OK. It is one problem. Ticket {number} is now part of ticket {ticket.number} ({ticket.title}), and our staff will carry on with it.
 english-no-retaliation: I know this is upsetting, but please do not do that. If it led to a clash, you could be the one held responsible.
+english-survey-declined: OK, I will not ask you about this result again. Sorry to have bothered you. Write any time you need us.
 english-noted-again: I have noted that too.
 english-other-matter-offer: If this is a different problem, write "new problem".
 english-category-replaced: It is now handled as "{title}", and should be accepted by {due}.

@@ -133,6 +133,8 @@ english-person-words: real person/to a person/with a person/talk to someone/talk
 # 只说这些词，也是找人。
 english-staff-words: person/human/staff/agent/operator/manager/talk/connect/contact/transfer
 english-not-fixed-words: not fixed/isn't fixed/wasn't fixed/not been fixed/not repaired/not solved/not resolved/still broken/still not/still no/still doesn't/still does not/still isn't/still dark/still out/still off/still leaking/still leaks/still dripping/still flickering/still there/still blocked/broken again/broke again/leaking again/out again/not working again/stopped working again/nobody came/no one came
+# 不想评价。
+english-no-rating-words: don't want to rate/do not want to rate/don't want to give a rating/rather not rate/won't rate/not going to rate/not rating/no rating/no survey/no more surveys/stop asking/don't ask/do not ask/stop messaging/leave me alone
 # 和一个数字连在一起，是评分。
 english-score-words: out of 5/I'd give/I give/I rate/stars/star/points/score/rating/it/you/a
 # 问到地点时，是说和上一单同一个地方。

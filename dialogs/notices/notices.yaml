@@ -22,6 +22,7 @@ resolved: 编号 {ticket.number}（{ticket.title}）已办结：{note}
 explained: 编号 {ticket.number}（{ticket.title}）跟您说明一下：{note}
 survey: 办得怎么样？点一下或者回复 1 到 5 的数字，5 是非常满意。
 survey-typed: 办得怎么样？请回复 1 到 5 的数字，5 是非常满意。
+survey-declined: 好的，这次办得怎么样就不再问您了，抱歉打扰。有事随时找我。
 tap-outdated: 这个按钮已经用不了了，什么也没改。有事请直接说。
 survey-again: 编号 {ticket.number}（{ticket.title}）的结果告诉过您，想再听您一句。
 unconfirmed: 编号 {ticket.number}（{ticket.title}）先记作“未确认”，您什么时候回话都行。没办好就回复“没修好”，我马上请人接着办。

@@ -110,6 +110,9 @@ public sealed interface DialogAction {
      */
     record RetractRating(String ticket, String note) implements DialogAction {}
 
+    /** Stops the questions and reminders about the result of a ticket. Outcome: empty. */
+    record DeclineSurvey(String ticket) implements DialogAction {}
+
     /** Stores the resident's name and phone number. An empty one leaves the stored one as it is. Outcome: empty. */
     record SaveContact(String name, String phone) implements DialogAction {}
 

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param changed how long ago it was changed
  * @param surveyed how long ago the sender was asked for a rating; null if no rating is awaited
  * @param rated whether the sender has just rated it, so that the rating can be corrected
+ * @param declined whether the sender does not want to be asked for a rating
  * @param listed its position in the list that was just shown, from 1; 0 if it was not in it
  * @param triage that of the sender's own open emergency
  * @param staffOnly whether it is an alarm that only staff can lower
@@ -45,6 +46,7 @@ public record KnownTicket(
         Duration changed,
         @Nullable Duration surveyed,
         boolean rated,
+        boolean declined,
         @With int listed,
         Visit visit,
         @With boolean urgent,

@@ -52,6 +52,7 @@ public record CommandSummary(
             entry(GeneralCommand.ListTickets.class, Verb.SHOW_STATUS),
             entry(GeneralCommand.LookUpTicket.class, Verb.SHOW_STATUS),
             entry(GeneralCommand.TapRating.class, Verb.RATE),
+            entry(GeneralCommand.DeclineSurvey.class, Verb.SKIP),
             entry(GeneralCommand.Deny.class, Verb.ANSWER),
             entry(GeneralCommand.LinkAccount.class, Verb.WORK),
             entry(GeneralCommand.Outage.class, Verb.FEATURE),

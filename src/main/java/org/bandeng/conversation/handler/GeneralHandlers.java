@@ -18,6 +18,7 @@ import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Carries out the commands about the sender themselves, and those that only get a fixed reply. */
@@ -43,6 +44,7 @@ public class GeneralHandlers implements CommandHandlers {
                 CommandHandler.of(GeneralCommand.LookUpTicket.class, this::lookUp),
                 CommandHandler.of(GeneralCommand.Complain.class, this::complain),
                 CommandHandler.of(GeneralCommand.PassOn.class, this::passOn),
+                CommandHandler.of(GeneralCommand.DeclineSurvey.class, this::declineSurvey),
                 CommandHandler.of(GeneralCommand.Deny.class, this::deny),
                 CommandHandler.of(
                         GeneralCommand.Inform.class, (command, context) -> say(command.notice(), Map.of(), context)));
@@ -123,6 +125,12 @@ public class GeneralHandlers implements CommandHandlers {
         return actions.execute(new DialogAction.HandOver(command.mayBeChatter()), context)
                 .then(Mono.defer(
                         () -> dialogs.say(context.with(context.before().withPassedOnAt(clock.instant())), reply)));
+    }
+
+    private Mono<TurnResult> declineSurvey(GeneralCommand.DeclineSurvey command, MessageContext context) {
+        return Flux.fromIterable(command.tickets())
+                .concatMap(ticket -> actions.execute(new DialogAction.DeclineSurvey(ticket), context))
+                .then(Mono.defer(() -> say("survey-declined", Map.of(), context.withoutSideQuestion())));
     }
 
     private Mono<TurnResult> deny(GeneralCommand.Deny command, MessageContext context) {

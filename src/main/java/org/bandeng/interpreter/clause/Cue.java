@@ -27,6 +27,7 @@ public enum Cue implements Coded {
     RETALIATION,
     HAND_BACK,
     SERVICE,
+    NO_RATING,
     CONNECTIVE(Clauses.CONNECTIVES.words().toArray(String[]::new)),
     NEITHER("都不"),
     EACH("都"),

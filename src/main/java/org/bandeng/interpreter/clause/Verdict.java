@@ -6,9 +6,13 @@ import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.YesNo;
 import org.bandeng.interpreter.QuestionForms;
+import org.bandeng.interpreter.english.EnglishWords;
 
 /** Reads what a resident says about finished work. */
 public record Verdict(Clause said) {
+
+    /** The letters around a set phrase that say nothing of their own, as in 以后不要再问我了. */
+    private static final int LONGEST_FILLER = 5;
 
     /** A score, and the comment beside it. */
     public record Rating(int score, String remark) {}
@@ -52,6 +56,40 @@ public record Verdict(Clause said) {
     /** What has not happened (没) may be the sender's own check. */
     private static boolean mayNotKnow(Clause clause) {
         return clause.has(Cue.NOT_YET) || AnswerPatterns.isUnknown(clause.text());
+    }
+
+    /** Returns whether a clause says that the sender does not want to rate, or to be asked. */
+    public boolean declinesRating() {
+        return said.parts().stream().anyMatch(Verdict::declines);
+    }
+
+    /** Returns whether the other clauses only thank. Without punctuation, a fault may stand in the same one: 不评了还没好. */
+    public boolean onlyDeclinesRating() {
+        return !said.statesFault()
+                && !said.has(Cue.PERSISTS)
+                && !said.has(Cue.NOT_YET)
+                && said.parts().stream()
+                        .allMatch(part -> declines(part) || (part.has(Cue.THANKS) && part.length() <= LONGEST_FILLER));
+    }
+
+    /** Returns whether the words speak of giving a rating: 我想打个分. */
+    public boolean asksToRate() {
+        return RatingParser.asksForOne(said.text());
+    }
+
+    private static boolean declines(Clause part) {
+        if (part.message().isEnglish()) {
+            EnglishWords english = new EnglishWords(
+                    part.situation().texts(), part.message().reader().directory());
+            return english.has("no-rating", part.text())
+                    && english.without(part.text(), "no-rating", "opening", "courtesy")
+                                    .words()
+                                    .size()
+                            <= 2;
+        }
+        return part.cues()
+                .of(Cue.NO_RATING)
+                .anyMatch(found -> part.length() - (found.to() - found.from()) <= LONGEST_FILLER);
     }
 
     /** Returns whether the words can only be a rating, as 2分 and 不满意 are and a bare 2 is not. */

@@ -126,6 +126,9 @@ public sealed interface GeneralCommand extends Command {
         }
     }
 
+    /** Does not want to be asked about the results of the tickets with these numbers. */
+    record DeclineSurvey(List<String> tickets) implements GeneralCommand {}
+
     /** Is angry, but about no ticket. If the words name a problem, their analysis names its script. */
     record Complain(Input.Words words) implements GeneralCommand {}
 

@@ -146,6 +146,7 @@ public record TurnSituation(
                 age,
                 ticket.survey() ? age : null,
                 ticket.rating() > 0 && age.toHours() < 1,
+                false,
                 0,
                 ticket.visit() == null
                         ? KnownTicket.Visit.NONE

@@ -104,7 +104,8 @@ class KnownTickets implements TicketSource, ArrivalSource {
                                    and next.resident_id = m.resident_id and next.id > m.id and next.notice in ('resolved', 'explained'))
                                and %3$s order by m.id limit 1)) filter (where score is null) end as survey_at,
                      -- A rating cannot be corrected once the next survey is on its way.
-                    case when (array_agg(score order by id desc))[1] is not null then max(answered_at) end as rated_at
+                    case when (array_agg(score order by id desc))[1] is not null then max(answered_at) end as rated_at,
+                    count(declined_at) > 0 as declined
                  from survey where ticket_id = t.id and resident_id = who.sender_id) surveys
             where who.tickets or who.staff order by t.id desc offset 0""".formatted(MAX_TICKETS, StoredTicket.SELECT, Outbox.ARRIVED);
 
@@ -216,6 +217,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
             Instant toldAt,
             @Nullable Instant surveyAt,
             @Nullable Instant ratedAt,
+            boolean declined,
             boolean justProposed,
             boolean proposalArrived,
             boolean offerWaits,
@@ -248,6 +250,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
                     Duration.between(ticket.updatedAt(), now),
                     surveyed(now),
                     ratedAt != null && ratedAt.plus(CORRECTION_WINDOW).isAfter(now),
+                    declined,
                     0,
                     mayRead && ticket.status().isOpen() ? visit(now, zone) : KnownTicket.Visit.NONE,
                     ticket.urgent(),

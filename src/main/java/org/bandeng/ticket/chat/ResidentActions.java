@@ -84,6 +84,11 @@ class ResidentActions {
                 });
     }
 
+    Mono<Void> decline(DialogAction.DeclineSurvey decline, MessageContext context) {
+        return Mono.justOrEmpty(TicketNumber.parse(decline.ticket()))
+                .flatMap(number -> surveys.decline(context.sender(), number));
+    }
+
     Mono<Void> remark(DialogAction.Remark remark, MessageContext context) {
         return remark.words().isEmpty()
                 ? Mono.empty()
@@ -95,7 +100,8 @@ class ResidentActions {
     /** The interpreter may have given the script only one clause of the message. */
     private static String wholeComment(DialogAction.Remark remark, MessageContext context) {
         String message = context.understood().text();
-        String said = RatingParser.parse(message).isPresent() ? RatingParser.remark(message) : message;
+        String rated = context.isAskedBy("survey") ? message : RatingParser.withUnit(message);
+        String said = RatingParser.parse(rated).isPresent() ? RatingParser.remark(rated) : message;
         return said.contains(remark.words()) ? said : remark.words();
     }
 }

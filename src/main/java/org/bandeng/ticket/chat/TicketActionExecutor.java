@@ -117,6 +117,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 values(DialogAction.Merge.class, this::merge),
                 values(DialogAction.Complain.class, this::complain),
                 values(DialogAction.Restore.class, this::restore),
+                silent(DialogAction.DeclineSurvey.class, (action, context) -> residentActions.decline(action, context)),
                 silent(DialogAction.Remark.class, (action, context) -> residentActions.remark(action, context)),
                 silent(
                         DialogAction.HandOver.class,

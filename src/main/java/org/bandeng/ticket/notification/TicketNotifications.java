@@ -210,6 +210,7 @@ class TicketNotifications {
     private Flux<ResidentId> reporters(Ticket ticket, TicketEvent event, String notice) {
         return switch (notice) {
             case "survey-again", "unconfirmed" -> surveys.nonRespondents(ticket.id());
+            case "still-fixed" -> surveys.withoutDeclined(ticket.id(), tickets.reportersOf(ticket));
             case "reopened" ->
                 event.cause() == ChangeReason.LOW_MARK
                         ? surveys.lastDissatisfied(ticket)

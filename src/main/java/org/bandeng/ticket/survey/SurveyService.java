@@ -19,6 +19,7 @@ import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
 import org.bandeng.data.UnitOfWork;
 import org.bandeng.data.Write;
+import org.bandeng.notification.Outbox;
 import org.bandeng.poll.Tally;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
@@ -162,9 +163,30 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                 order by s.resident_id, s.score is null, s.id desc""", numbers, askedSince);
     }
 
-    /** Returns the residents who have not answered the latest survey. */
+    /** Returns the residents who have not answered the latest survey, and may be reminded. */
     public Flux<ResidentId> nonRespondents(TicketId ticket) {
-        return lastAsked(ticket, "score is null");
+        return withoutDeclined(ticket, sql.query(ResidentId.class, """
+                select resident_id from survey where ticket_id = $1 and score is null
+                  and asked_at = (select max(asked_at) from survey where ticket_id = $1) order by id""", ticket));
+    }
+
+    /** Leaves out the residents who do not want to be asked about a ticket. */
+    public Flux<ResidentId> withoutDeclined(TicketId ticket, Flux<ResidentId> asked) {
+        return sql.query(
+                        ResidentId.class,
+                        "select resident_id from survey where ticket_id = $1 and declined_at is not null",
+                        ticket)
+                .collectList()
+                .flatMapMany(declined -> asked.filter(resident -> !declined.contains(resident)));
+    }
+
+    /** Records that a resident does not want to be asked again, and drops the reminders that wait for them. They can still rate. */
+    public Mono<Void> decline(ResidentId resident, TicketNumber ticket) {
+        return sql.execute("""
+                with declined as (update survey set declined_at = $4 where id = %s returning ticket_id)
+                update delivery d set status = 'failed', problem = $5 from message m join declined using (ticket_id)
+                where d.message_id = m.id and m.resident_id = $1 and d.status in ('pending', 'held')
+                  and m.notice in ('survey-again', 'unconfirmed', 'still-fixed')""".formatted(SEEN), resident, ticket, LATEST_VERSION, clock.instant(), Outbox.OUTDATED);
     }
 
     /** Returns the resident who gave the latest low rating, or empty if there is none or two gave it at one time. */
@@ -173,13 +195,6 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                         select min(resident_id) from survey where ticket_id = $1 and score <= $2
                             and answered_at = (select max(answered_at) from survey where ticket_id = $1 and score <= $2)
                         having count(distinct resident_id) = 1""", ticket.id(), low(ticket));
-    }
-
-    private Flux<ResidentId> lastAsked(TicketId ticket, String which) {
-        return sql.query(ResidentId.class, """
-                        select resident_id from survey where ticket_id = $1
-                          and asked_at = (select max(asked_at) from survey where ticket_id = $1) and %s
-                        order by id""".formatted(which), ticket);
     }
 
     /** Returns the ratings of each ticket. Unrated tickets are left out. */

@@ -35,7 +35,7 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
 
     public TurnResult applyTo(TurnResult result, Result chosen) {
         Decision decision = chosen.decision();
-        StoredSubject subject = subjectOf(decision).orElse(null);
+        StoredSubject subject = subjectOf(decision, chosen.mayBeOtherMatter()).orElse(null);
         if (subject == null) {
             return result.withState(result.after().withSubject(null));
         }
@@ -56,11 +56,19 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
         StoredSubject next = subject.withOffered(offered || offers)
                 .withOtherMatter(
                         marked
-                                ? plan.text()
+                                ? withoutScore(decision)
                                 : continued.map(StoredSubject::otherMatter).orElse(""))
                 .withStory(extended(sameStory.map(StoredSubject::story).orElse(List.of()), chosen));
         return (offers ? offering(reply, decision) : reply)
                 .withState(result.after().withSubject(next));
+    }
+
+    private String withoutScore(Decision decision) {
+        return decision.each(FollowUpCommand.Rate.class)
+                .map(FollowUpCommand.Rate::remark)
+                .filter(remark -> !remark.isEmpty())
+                .findFirst()
+                .orElse(plan.text());
     }
 
     /** A language model may see the story, so words in confidence stay out of it. */
@@ -79,7 +87,7 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
     }
 
     /** A new report needs no memory, because its dialog or its ticket says when it was talked about. */
-    private Optional<StoredSubject> subjectOf(Decision decision) {
+    private Optional<StoredSubject> subjectOf(Decision decision, boolean mayBeOtherMatter) {
         Subject subject = plan.subject();
         // After a step on a job, a colleague's next words are about that job and not about an earlier visit.
         if (decision.has(GeneralCommand.Work.class) || decision.any(each -> each.startsReport(plan.situation()))) {
@@ -95,7 +103,7 @@ public record SubjectReplies(Plan plan, @Nullable StoredSubject before, Instant 
         ChatQuestion question =
                 ticket.isEmpty() && subject instanceof Subject.OfFeature about ? about.question() : null;
         return Optional.of(new StoredSubject(ticket, question, now, decision.onlyAdds(), "", List.of(), false))
-                .filter(any -> subject != null || !ticket.isEmpty());
+                .filter(any -> subject != null || !ticket.isEmpty() || mayBeOtherMatter);
     }
 
     private TurnResult shortened(TurnResult result) {

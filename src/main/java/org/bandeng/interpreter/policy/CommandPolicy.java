@@ -79,8 +79,9 @@ public record CommandPolicy(Situation situation, Message message, List<Interpret
     private static Result result(Turn start, Decision decision, List<Rule> rules) {
         Optional<KnownTicket> story =
                 start.withDecision(decision).as(StoryRule::new).ticket();
-        boolean mayBeOther = decision.keepsWords()
-                && new OtherMatterHint(Rule.NAMED_TICKET.applyTo(start).withDecision(decision)).mayBeOther();
+        Turn decided = Rule.NAMED_TICKET.applyTo(start).withDecision(decision);
+        boolean mayBeOther = decided.as(RemarkRule::new).keepsPossibleReport()
+                || (decision.keepsWords() && new OtherMatterHint(decided).mayBeOther());
         return new Result(decision, rules, story.map(KnownTicket::number).orElse(""), mayBeOther);
     }
 

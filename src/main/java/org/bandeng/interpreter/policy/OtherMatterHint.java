@@ -51,7 +51,10 @@ record OtherMatterHint(Turn turn, Clause said, @Nullable Subject subject) {
             return (said.statesFault() || (said.hasAddress() && said.isReport()))
                     && !feature.question().isAboutMediation();
         }
-        if (!(subject instanceof Subject.OfTicket about) || about.ours()) {
+        if (!(subject instanceof Subject.OfTicket about)
+                || about.ours()
+                || about.ticket().surveyed() != null
+                || turn.situation().isAskedBy("survey")) {
             return true;
         }
         double probability = ofMatter();

@@ -64,6 +64,7 @@ public enum Rule implements Coded {
             Scope.GUESSED_MATTER,
             turn -> turn.withDecision(turn.as(UnsureWords::new).apply())),
     MOVE_AWAY(Scope.GUESS, turn -> turn.as(MoveAwayRule::new).apply()),
+    REMARK(Scope.WORDS, RemarkRule::new, RemarkRule::apply),
     DECLINED_SURVEY(Scope.ALL, DeclinedSurvey::new, DeclinedSurvey::apply),
     ALARM_GUARD(Scope.ALL, AlarmGuard::apply);
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.bandeng.interpreter.ForcedReadings;
 import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RatingRulesTest {
 
@@ -17,6 +19,30 @@ class RatingRulesTest {
     void onlyAStatedScoreCountsWhateverIsGuessed(String words, int score) {
         assertThat(ForcedReadings.of(SURVEYED, words).outcomes())
                 .filteredOn(outcome -> statedScore(outcome.decision()) != score)
+                .extracting(ForcedReadings.Outcome::guess)
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5分，师傅顺便把漏水的水龙头也修好了", "2分，师傅把水管碰漏水了", "师傅顺便把3号楼的门也修好了"})
+    void aRemarkStartsNoReportWhateverIsGuessed(String words) {
+        ForcedReadings forced = ForcedReadings.of(SURVEYED, words);
+
+        assertThat(forced.outcomes())
+                .filteredOn(outcome -> outcome.decision().any(command -> command.startsReport(forced.situation())))
+                .extracting(ForcedReadings.Outcome::guess)
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            不想评价，别再问了 | true
+            灯还是不亮，不评了 | true
+            楼上的人老说别再问了还把音响开得很大 | false
+            """)
+    void declinesWhateverIsGuessed(String words, boolean declines) {
+        assertThat(ForcedReadings.of(SURVEYED, words).outcomes())
+                .filteredOn(outcome -> outcome.decision().has(GeneralCommand.DeclineSurvey.class) != declines)
                 .extracting(ForcedReadings.Outcome::guess)
                 .isEmpty();
     }

@@ -1,0 +1,134 @@
+package org.bandeng.interpreter.policy;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
+import org.bandeng.interpreter.clause.Problems;
+import org.bandeng.interpreter.clause.Verdict;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.EmergencyCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Label;
+
+/**
+ * Keeps the words that answer a survey as its remark. They tell of repairs and faults, so a model easily reads them as a report. If they
+ * may be one, the reply offers 另一件事, and staff read them in case the resident never takes the offer.
+ */
+record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision) {
+
+    Decision apply() {
+        Command remark = remark().orElse(null);
+        if (remark == null || (turn.startsReport() ? isClearReport() : remark.isNote())) {
+            return decision;
+        }
+        List<Command> others = decision.commands().stream()
+                .filter(command -> !isReplaced(command))
+                .toList();
+        if (others.size() == decision.commands().size()) {
+            return decision;
+        }
+        Decision kept = decision.withCommands(
+                Stream.concat(Stream.of(remark), others.stream()).toList());
+        // A low score has called staff already.
+        boolean read = turn.withStaff()
+                || kept.has(GeneralCommand.PassOn.class)
+                || (remark instanceof FollowUpCommand.Rate rate && rate.score() < ThresholdRule.LOWEST_GOOD_SCORE);
+        return !read && readsLikeReport() ? kept.withLast(GeneralCommand.PassOn.BESIDE_NOTE) : kept;
+    }
+
+    /** Returns whether the final decision has kept words as a remark that may be a matter of their own. */
+    boolean keepsPossibleReport() {
+        return turn.hasFreeWords()
+                && !turn.startsReport()
+                && remark().filter(remark -> decision.has(remark.getClass())).isPresent()
+                && readsLikeReport();
+    }
+
+    /** Returns the command that stores the words, if they answer a survey. */
+    private Optional<Command> remark() {
+        if (turn.subjects().isTaken()
+                || decision.has(EmergencyCommand.class)
+                || decision.mayDecline()
+                || decision instanceof Decision.Clarify) {
+            return Optional.empty();
+        }
+        if (situation.isAskedBy("survey")
+                && situation.isAsking(asked -> asked.isForText() && asked.age().compareTo(KnownTicket.ONE_TALK) <= 0)) {
+            return Optional.<Command>of(new DialogCommand.Answer(said.words()))
+                    .filter(any -> !decision.has(FollowUpCommand.Rate.class));
+        }
+        return withScore().or(this::praise);
+    }
+
+    private Optional<Command> withScore() {
+        Optional<Verdict.Rating> stated = new Verdict(said).rating(true);
+        return decision.each(FollowUpCommand.Rate.class)
+                .filter(rate -> rate.score() > 0 && rate.ticket().surveyed() != null)
+                .findFirst()
+                .or(() -> stated.filter(any -> turn.startsReport() && new Verdict(said).isWordedAsRating())
+                        .flatMap(rating -> surveyed()
+                                .map(ticket ->
+                                        new FollowUpCommand.Rate(ticket, rating.score(), true, "", said.words()))))
+                .map(rate -> new FollowUpCommand.Rate(
+                        rate.ticket(),
+                        rate.score(),
+                        rate.stated(),
+                        stated.map(Verdict.Rating::remark).orElse(turn.startsReport() ? said.text() : rate.remark()),
+                        rate.words()))
+                .filter(rate -> !rate.remark().isEmpty())
+                .map(Command.class::cast);
+    }
+
+    /** Without a score, only words about something repaired are known to answer the survey. */
+    private Optional<Command> praise() {
+        return surveyed()
+                .filter(ticket -> said.has(Cue.REPAIRED) && (turn.startsReport() || decision.onlyAdds()))
+                .map(ticket -> FollowUpCommand.Comment.plain(ticket, said.words()));
+    }
+
+    private Optional<KnownTicket> surveyed() {
+        return turn.subject() instanceof Subject.OfTicket about
+                        && about.ticket().awaitsVerdict()
+                        && (!turn.isAsked() || situation.isAskedBy("survey"))
+                ? Optional.of(about.ticket())
+                : Optional.empty();
+    }
+
+    /** The evidence must stand in the words: 另外, or an address and a fault. The English cue "also" is as common in praise. */
+    private boolean isClearReport() {
+        boolean announced = said.announcesMatter() && !turn.message().isEnglish();
+        return !said.has(Cue.REPAIRED)
+                && (said.statesFault() ? announced || said.hasAddress() : announced && said.mayBeReport());
+    }
+
+    private boolean isReplaced(Command command) {
+        if (command instanceof FollowUpCommand about) {
+            return about.is(FollowUpCommand.Rate.class)
+                    || (about.isNote()
+                            && (about.ticket().rated() || about.ticket().awaitsVerdict()));
+        }
+        return turn.startsReport(command)
+                || (command instanceof GeneralCommand.Ask && !said.isQuestion())
+                || command.is(DialogCommand.Answer.class, GeneralCommand.Complain.class);
+    }
+
+    private boolean readsLikeReport() {
+        return turn.startsReport()
+                || turn.readings().best().stream()
+                        .flatMap(best -> best.labels().stream())
+                        .anyMatch(Label::isReport)
+                || (said.statesFault()
+                        && !said.isRefusal()
+                        && said.problem().filter(Clause.Problem::isConcrete).isPresent()
+                        && situation.reported().stream()
+                                .limit(1)
+                                .allMatch(rated -> Problems.isUnlike(said, rated.script())));
+    }
+}

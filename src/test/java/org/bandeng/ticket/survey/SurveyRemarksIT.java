@@ -1,0 +1,93 @@
+package org.bandeng.ticket.survey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.bandeng.support.Tags;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Words that answer the survey are its remark, and a new problem in them is not lost. */
+@Tag(Tags.SLOW)
+class SurveyRemarksIT extends SurveyStories {
+
+    private static final String TAP = "师傅顺便把漏水的水龙头也修好了";
+
+    @BeforeEach
+    void theLampIsRepaired() {
+        resolvedBy("赵师傅", "换了灯泡");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            5 / | 5 | 师傅顺便把漏水的水龙头也修好了
+            5分， | 5 | 师傅顺便把漏水的水龙头也修好了
+            '5 ' | 5 | 师傅顺便把漏水的水龙头也修好了
+            2分， | 2 | 师傅把水管碰漏水了
+            2 / | 2 | 师傅把水管碰漏水了
+            4 / | 4 | 家里马桶堵了
+            """)
+    void aRemarkOpensNoTicket(String rating, int score, String remark) {
+        String reply = "";
+        for (String message : (rating + remark).split(" /", -1)) {
+            reply = resident.says(message);
+        }
+
+        assertThat(reply).contains("另一件事").doesNotContain("几号楼");
+        assertThat(surveys()).containsExactly("赵师傅 " + score + " " + remark);
+        assertThat(otherTickets()).isEmpty();
+    }
+
+    @Test
+    void praiseWithoutAScoreOpensNoTicket() {
+        assertThat(resident.says(TAP)).contains("另一件事");
+
+        assertThat(otherTickets()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5 /家里马桶堵了", "5分，家里马桶堵了"})
+    void oneTapRegistersTheRemark(String messages) {
+        List.of(messages.split(" /")).forEach(resident::says);
+
+        resident.says("另一件事");
+        resident.says("5号楼2单元301");
+
+        assertThat(otherTickets()).singleElement().asString().startsWith("家里马桶堵了");
+    }
+
+    @Test
+    void staffSeeAProblemThatNobodyRegisters() throws Exception {
+        resident.says("5");
+
+        assertThat(resident.says("家里马桶堵了")).contains("转给工作人员");
+        assertThat(page("/inbox").text()).contains("家里马桶堵了");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"师傅来得快，态度很好", "没有", "没有意见", "没有别的问题了", "灯很亮"})
+    void aPlainRemarkGetsOnlyThanks(String words) {
+        resident.says("5");
+
+        assertThat(resident.says(words)).doesNotContain("另一件事", "转给");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3号楼电梯坏了", "另外，东门的垃圾没人收", "楼道里有煤气味"})
+    void aClearReportStillOpensItsTicket(String words) {
+        resident.says("5");
+        resident.says(words);
+
+        assertThat(otherTickets()).hasSize(1);
+    }
+
+    private List<Object> otherTickets() {
+        return program.rows("select summary from ticket where number <> " + lamp).stream()
+                .map(row -> row.get("summary"))
+                .toList();
+    }
+}

@@ -169,6 +169,9 @@ class TicketWorkIT {
         assertThat(does(number, "rating", Map.of("score", "5", "words", "很快")).text())
                 .contains("5 分", "已解决");
         assertThat(row(number)).containsEntry("status", "closed").containsEntry("outcome", "fixed");
+        assertThat(program.rows(
+                        "select comment from survey s join ticket t on t.id = s.ticket_id where t.number = " + number))
+                .containsExactly(Map.of("comment", "很快"));
     }
 
     @Test

@@ -145,6 +145,7 @@ class FiguresIT extends FigureStories {
     @ParameterizedTest
     @CsvSource({
         "/tickets, 看不懂要列出哪个数字",
+        "/tickets?figure=until-accepted, 看不懂要列出哪个数字",
         "/tickets?figure=rated, 看不懂要列出哪个数字",
         "/tickets?figure=opened&from=2026-02-30, 看不懂",
         "/tickets?figure=opened&person=x%00&building=%27&page=-1, 没有符合条件的",

@@ -58,7 +58,7 @@ record FigureForm(MultiValueMap<String, String> parameters) {
 
     private static Figure figure(String code, boolean surveys) {
         return Coded.find(Figure.class, code)
-                .filter(figure -> figure.countsSurveys() == surveys)
+                .filter(figure -> figure.isCount() && figure.countsSurveys() == surveys)
                 .orElseThrow(() -> new ValidationException("figure-unknown", FIGURE));
     }
 

@@ -5,16 +5,16 @@ import org.bandeng.data.Coded;
 /** What the rows of a {@link Figure} can be grouped by and narrowed to. */
 public enum Dimension implements Coded {
     /** The present title of the ticket's script, so that a renamed script stays one group. */
-    CATEGORY(unlessWithheld("coalesce((select jsonb_object(:scripts, :titles)) ->> f.category, f.title)")),
+    CATEGORY(unlessWithheld("coalesce((select jsonb_object(:scripts, :titles)) ->> t.category, t.title)")),
     /** The name of the grid. */
-    GRID(unlessWithheld("(select jsonb_object(:grid_places, :grids)) ->> f.place_id::text")),
+    GRID(unlessWithheld("(select jsonb_object(:grid_places, :grids)) ->> t.place_id::text")),
     /** The id of the building. */
-    BUILDING(unlessWithheld("(select jsonb_object(:building_places, :buildings)) ->> f.place_id::text")),
+    BUILDING(unlessWithheld("(select jsonb_object(:building_places, :buildings)) ->> t.place_id::text")),
     /** The id of the staff member for whom the row counts. */
     PERSON("f.person::text"),
     MARK("f.mark::text"),
     /** The ticket's number. */
-    NUMBER("f.number::text");
+    NUMBER("t.number::text");
 
     /** The key of the rows that have no such value, or whose value is withheld. */
     public static final String NONE = "-";
@@ -25,13 +25,13 @@ public enum Dimension implements Coded {
         this.key = "coalesce(%s, '%s')".formatted(value, NONE);
     }
 
-    /** Returns the SQL for the key of a row {@code f}. */
+    /** Returns the SQL for the key of a row of a {@link FigureSource}. */
     String key() {
         return key;
     }
 
     private static String unlessWithheld(String value) {
-        return "case when f.category <> all(:secret_categories) and f.number <> all(:secret_numbers::bigint[]) then %s end"
+        return "case when t.category <> all(:secret_categories) and t.number <> all(:secret_numbers::bigint[]) then %s end"
                 .formatted(value);
     }
 }

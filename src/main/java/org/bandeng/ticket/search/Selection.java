@@ -44,12 +44,12 @@ public record Selection(
         }
     }
 
-    /** Returns the SQL condition for a row {@code f}. */
+    /** Returns the SQL condition for a row of a {@link FigureSource}. */
     String condition() {
         return only.keySet().stream()
                 .sorted()
                 .map(dimension -> " and %s = any(:only_%s)".formatted(dimension.key(), dimension.code()))
-                .collect(Collectors.joining("", "(:everywhere or f.place_id = any(:seen))", ""));
+                .collect(Collectors.joining("", "(:everywhere or t.place_id = any(:seen))", ""));
     }
 
     SqlParameters parameters(Instant now) {

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -61,8 +63,15 @@ public class TicketStatistics {
             String key, Selection selection, Set<Figure> figures, SqlParameters values) {
         String query = figures.stream()
                 .sorted()
-                .map(figure -> "select '%s' as figure, %s as key, %s as value from %s where %s group by 2"
-                        .formatted(figure.name(), key, figure.measure(), figure.source(), selection.condition()))
+                .collect(Collectors.groupingBy(Figure::source, TreeMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(pass -> "select %s as key, unnest(%s) as figure, unnest(%s) as value%s group by 1"
+                        .formatted(
+                                key,
+                                array(pass.getValue(), figure -> "'" + figure.name() + "'"),
+                                array(pass.getValue(), Figure::measure),
+                                pass.getKey().rowsOf(selection)))
                 .collect(Collectors.joining(" union all "));
         return sql.query(Value.class, query, values)
                 .filter(row -> row.value != null)
@@ -75,11 +84,15 @@ public class TicketStatistics {
                                 Totals::new)));
     }
 
+    private static String array(List<Figure> figures, Function<Figure, String> element) {
+        return figures.stream().map(element).collect(Collectors.joining(", ", "array[", "]"));
+    }
+
     /** Returns the ids of the tickets or surveys that these figures count, the latest first. */
     public Mono<long[]> idsOf(Selection selection, Set<Figure> figures) {
         String query = figures.stream()
                 .sorted()
-                .map(figure -> "select f.id, f.at from %s where %s".formatted(figure.source(), selection.condition()))
+                .map(figure -> "select f.id, f.at" + figure.rowsOf(selection))
                 .collect(Collectors.joining(" union all ", "select id from (", ") counted order by at desc, id desc"));
         return sql.stream(Long.class, query, selection.parameters(clock.instant()))
                 .collect(LongStream::builder, LongStream.Builder::add)
@@ -93,7 +106,7 @@ public class TicketStatistics {
                 """
                 select t.number, t.category, %s as title, t.place_id, t.opened_at, t.open, t.accepted_at,
                     case when not t.open then t.resolved_at end as resolved_at, %s as mark
-                from ticket t join %s on f.id = t.id where %s order by t.opened_at""".formatted(Dimension.CATEGORY.key(), Ratings.MARK, figure.source(), selection.condition()),
+                %s order by t.opened_at""".formatted(Dimension.CATEGORY.key(), Ratings.MARK, figure.rowsOf(selection)),
                 selection.parameters(clock.instant()));
     }
 }

@@ -9,7 +9,7 @@ stories:
     says: 4号楼2单元五楼的楼道灯不亮了
     accept: 赵师傅
     fixed: 换了灯泡
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 251h
     from: 靳先生
@@ -17,7 +17,7 @@ stories:
     says: 7号楼2单元的单元门关不上
     accept: 钱师傅
     fixed: 调了闭门器
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 240h
     from: 柴女士
@@ -25,7 +25,7 @@ stories:
     says: 9号楼楼下的健身器材扶手松了
     accept: 赵师傅
     fixed: 螺丝都拧紧了
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 229h
     from: 霍大爷
@@ -33,7 +33,7 @@ stories:
     says: 1号楼1单元门口的地砖翘起来了
     accept: 赵师傅
     fixed: 重新铺好了
-    rates: 3
+    rates: [3, 没有]
 
   - ago: 218h
     from: 翟女士
@@ -41,7 +41,7 @@ stories:
     says: 8号楼1单元电梯里的风扇不转了
     accept: 钱师傅
     fixed: 维保换了风扇
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 207h
     from: 隋先生
@@ -49,7 +49,7 @@ stories:
     says: 10号楼2单元二楼的声控灯一直亮着不灭
     accept: 赵师傅
     fixed: 换了声控开关
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 196h
     from: 卞阿姨
@@ -57,7 +57,7 @@ stories:
     says: 11号楼楼下的树枝挡住窗户了，请修剪一下
     accept: 钱师傅
     fixed: 修剪好了
-    rates: 3
+    rates: [3, 没有]
 
   - ago: 188h
     from: 窦先生
@@ -65,7 +65,7 @@ stories:
     says: 5号楼2单元门禁刷卡没反应
     accept: 钱师傅
     fixed: 换了读卡器
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 180h
     from: 岳女士
@@ -73,7 +73,7 @@ stories:
     says: 12号楼楼下的长椅木板断了一根
     accept: 赵师傅
     fixed: 换了木板
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 173h
     from: 晏大爷
@@ -81,7 +81,7 @@ stories:
     says: 6号楼3单元一楼的楼道灯一闪一闪的
     accept: 赵师傅
     fixed: 换了灯头
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 167h
     from: 祁女士
@@ -89,7 +89,7 @@ stories:
     says: 2号楼1单元的楼梯扶手松动了
     accept: 钱师傅
     fixed: 加固好了
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 161h
     from: 辛先生
@@ -97,7 +97,7 @@ stories:
     says: 4号楼3单元电梯关门特别慢
     accept: 钱师傅
     fixed: 维保调了门机
-    rates: 3
+    rates: [3, 没有]
 
   - ago: 146h
     from: 王阿姨
@@ -113,7 +113,7 @@ stories:
     says: 6号楼1单元电梯按钮按了没反应，8楼那个
     accept: 赵师傅
     fixed: 维保换了8楼的按钮
-    rates: 5
+    rates: [5, 没有]
     volunteer: 退休电工，会修小家电
 
   - ago: 144h31m
@@ -122,7 +122,7 @@ stories:
     says: 中心广场晚上跳舞的音响太吵了，九点多还不停
     accept: office
     fixed: 和舞蹈队谈过，答应把音量调小
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 143h8m
     from: 吴女士
@@ -137,7 +137,7 @@ stories:
     says: 充电棚的充电桩坏了，扫码充不上电
     accept: 赵师傅
     fixed: 重启了控制箱，能充了
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 141h59m
     from: 冯阿姨
@@ -152,7 +152,7 @@ stories:
     says: [单元门的闭门器坏了，门关不上, 4号楼3单元]
     accept: 赵师傅
     fixed: 换了闭门器
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 137h42m
     from: 褚师母
@@ -175,7 +175,7 @@ stories:
     says: 2号楼1单元楼上装修，中午还在打电钻
     accept: 刘建国
     fixed: 上门说了装修时间，中午不再施工
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 131h50m
     from: 沈大哥
@@ -190,7 +190,7 @@ stories:
     says: 12号楼1单元下水道堵了，有臭味
     accept: 赵师傅
     fixed: 管道疏通了
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 129h
     from: 杨老师
@@ -205,7 +205,7 @@ stories:
     says: 6号楼3单元门禁坏了，刷卡没反应
     accept: 赵师傅
     fixed: 换了读卡器
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 127h41m
     from: 秦先生
@@ -229,7 +229,7 @@ stories:
     says: 9号楼3单元水压太小，热水器打不着
     accept: 赵师傅
     fixed: 清洗了减压阀的滤网
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 121h17m
     from: 何女士
@@ -266,7 +266,7 @@ stories:
     says: 10号楼2单元一楼大厅的灯一直闪
     accept: 赵师傅
     fixed: 换了灯管
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 112h11m
     from: 曹女士
@@ -274,7 +274,7 @@ stories:
     says: 南门的快递柜屏幕坏了，取不了件
     accept: 钱师傅
     fixed: 厂家来换了屏幕
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 109h50m
     from: 严大爷
@@ -294,7 +294,7 @@ stories:
     then:
       accept: 钱师傅
       fixed: 灯座老化，整个换新了
-      rates: 5
+      rates: [5, 没有]
       called: 打电话问过，灯一直亮着
 
   - ago: 104h22m
@@ -327,7 +327,7 @@ stories:
     says: 充电棚的充电桩又坏了，扫码充不上电
     accept: 赵师傅
     fixed: 空开跳了，已经合上
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 98h
     from: 戚先生
@@ -335,7 +335,7 @@ stories:
     says: 5号楼3单元楼上半夜拖椅子，吵得睡不着
     accept: 马爱华
     fixed: 楼上给桌椅贴了脚垫
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 97h14m
     from: 谢阿姨
@@ -365,7 +365,7 @@ stories:
     says: 2号楼旁边堆了一堆装修垃圾没人清
     accept: 赵师傅
     fixed: 装修垃圾运走了
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 89h27m
     from: 章女士
@@ -373,7 +373,7 @@ stories:
     says: 物业前台的电话老是没人接，服务太差了
     accept: office
     fixed: 物业加了一个人值班，忙时转手机
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 87h38m
     from: 苏先生
@@ -395,7 +395,7 @@ stories:
     says: 6号楼4单元电梯困人了，有人被关在里面
     accept: 赵师傅
     fixed: 人已平安出来，维保换了门锁触点
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 81h47m
     from: 范女士
@@ -403,7 +403,7 @@ stories:
     says: 中心广场的滑梯掉漆生锈了
     accept: 钱师傅
     fixed: 除了锈，重新刷了漆
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 79h
     from: 彭先生
@@ -411,7 +411,7 @@ stories:
     says: 9号楼4单元门口的雨水井堵了，排水很慢
     accept: 赵师傅
     fixed: 清掉了井里的淤泥
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 76h19m
     from: 鲁阿姨
@@ -433,7 +433,7 @@ stories:
     says: 4号楼4单元楼道墙上贴满了小广告
     accept: 赵师傅
     fixed: 小广告铲干净了
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 71h12m
     from: 方大爷
@@ -441,7 +441,7 @@ stories:
     says: 10号楼4单元的信报箱门掉了
     accept: 赵师傅
     fixed: 换了合页
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 69h43m
     from: 俞女士
@@ -471,7 +471,7 @@ stories:
     says: 12号楼4单元电梯显示屏不显示楼层了
     accept: 赵师傅
     fixed: 换了显示板
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 64h55m
     from: 鲍女士
@@ -487,7 +487,7 @@ stories:
     says: 1号楼2单元的灭火器过期了
     accept: 钱师傅
     fixed: 整个单元的灭火器都换新了
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 62h29m
     from: 唐阿姨
@@ -517,7 +517,7 @@ stories:
     says: 7号楼2单元的自来水发黄
     accept: 赵师傅
     fixed: 水箱进水管锈了，先冲洗，再安排换管
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 56h49m
     from: 贺阿姨
@@ -525,7 +525,7 @@ stories:
     says: 4号楼1单元门口的垃圾投放点味道太大了
     accept: 赵师傅
     fixed: 冲洗消毒了，以后每天冲两次
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 53h42m
     from: 倪先生
@@ -554,7 +554,7 @@ stories:
     says: 2号楼楼下的乒乓球台网架坏了
     accept: 赵师傅
     fixed: 换了网架
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 48h33m
     from: 罗女士
@@ -563,7 +563,7 @@ stories:
     accept: 赵师傅
     note: 已经约了电梯维保
     fixed: 清理了门槽和光幕
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 47h31m
     from: 毕先生
@@ -578,7 +578,7 @@ stories:
     says: 6号楼门口的井盖松了，车一压就响
     accept: 赵师傅
     fixed: 加了橡胶垫圈
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 43h51m
     from: 安女士
@@ -586,7 +586,7 @@ stories:
     says: 1号楼1单元楼上晾衣服老往我家滴水，跟她说还吵起来了
     accept: 周桂芳
     fixed: 楼上答应甩干了再晾
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 42h41m
     from: 常先生
@@ -608,7 +608,7 @@ stories:
     says: 4号楼2单元的楼道灯白天也一直亮着
     accept: 赵师傅
     fixed: 换了光控开关
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 37h27m
     from: 齐女士
@@ -618,7 +618,7 @@ stories:
     parts: 同型号的把手要订货
     wait: 6h
     fixed: 新把手装好了
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 37h1m
     from: 康先生
@@ -640,7 +640,7 @@ stories:
     says: 2号楼2单元水表不走了
     accept: 赵师傅
     explained: 水表归自来水公司换，已替您报修
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 31h39m
     from: 顾女士
@@ -656,7 +656,7 @@ stories:
     says: 南门的公告栏门锁坏了
     accept: 赵师傅
     fixed: 换了锁
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 29h31m
     from: 黄女士
@@ -664,7 +664,7 @@ stories:
     says: 6号楼前面的灌木长虫了，叶子都被吃光了
     accept: 赵师傅
     fixed: 打过药了，下周再打一遍
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 28h45m
     from: 穆先生
@@ -678,7 +678,7 @@ stories:
     says: 9号楼3单元楼道里有蟑螂，卫生太差了
     accept: 赵师傅
     fixed: 整个单元消杀了一遍
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 26h49m
     from: 尹先生
@@ -688,7 +688,7 @@ stories:
     note: 已经请物业整理账目，业委会核对后张贴
     wait: 12h
     fixed: 账目贴在南门公告栏了
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 24h34m
     from: 姚女士
@@ -696,7 +696,7 @@ stories:
     says: 4号楼门前的路沿石碎了一段
     accept: 赵师傅
     fixed: 换了三块路沿石
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 21h44m
     from: 邵先生
@@ -704,7 +704,7 @@ stories:
     says: 7号楼4单元三楼走廊灯坏了
     accept: 赵师傅
     fixed: 换了灯泡
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 18h45m
     from: 汪阿姨
@@ -720,7 +720,7 @@ stories:
     says: 8号楼3单元卫生间下水很慢，管道堵了
     accept: 赵师傅
     fixed: 主管疏通了
-    rates: 4
+    rates: [4, 没有]
 
   - ago: 13h24m
     from: 毛女士
@@ -728,7 +728,7 @@ stories:
     says: 2号楼4单元楼上小孩晚上跑来跑去，太吵了
     accept: 刘建国
     fixed: 楼上铺了地垫
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 13h5m
     from: 米先生
@@ -736,7 +736,7 @@ stories:
     says: 11号楼3单元电梯按钮掉了一个
     accept: 赵师傅
     fixed: 按钮装好了
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 12h1m
     from: 贝阿姨
@@ -744,7 +744,7 @@ stories:
     says: 中心广场地上好多烟头纸屑没人扫
     accept: 赵师傅
     fixed: 扫干净了，加了两个果皮箱
-    rates: 5
+    rates: [5, 没有]
 
   - ago: 21h
     from: 戴先生

@@ -2,6 +2,8 @@ package org.bandeng.interpreter.clause;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.bandeng.chinese.TextPattern;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.RatingParser;
 import org.bandeng.dialog.YesNo;
@@ -11,8 +13,18 @@ import org.bandeng.interpreter.english.EnglishWords;
 /** Reads what a resident says about finished work. */
 public record Verdict(Clause said) {
 
-    /** The letters around a set phrase that say nothing of their own, as in 以后不要再问我了. */
-    private static final int LONGEST_FILLER = 5;
+    /** With more letters around it, 别再问了 is somebody else's or about something else. */
+    private static final int AROUND_SET_PHRASE = 5;
+
+    /** A refusal that names the survey: 别老让我评价了, 评分就免了吧. */
+    private static final TextPattern REFUSES_SURVEY = TextPattern.compile(
+            "(?:(?<![特分区个])别|不要|不用|不想|不愿|懒得|拒绝|跳过).{0,5}(?:评价|评分|打分|调查|问卷)|(?:评价|评分|打分|调查|问卷).{0,2}(?:免了|算了|不要|不用|别)");
+
+    /** 不是不想评价, 我没说不评价. */
+    private static final TextPattern DENIES_REFUSAL = TextPattern.compile("(?:不是|没说|没有)说?[不别懒拒]");
+
+    /** What may stand around a refusal and says nothing of its own, as in 以后不要再问我了. */
+    private static final TextPattern FILLER = TextPattern.compile("以后|这[个次种]|谢谢|[价分我你您们了啦吧啊呀呢请就也都再发给\\P{L}]");
 
     /** A score, and the comment beside it. */
     public record Rating(int score, String remark) {}
@@ -63,13 +75,19 @@ public record Verdict(Clause said) {
         return said.parts().stream().anyMatch(Verdict::declines);
     }
 
-    /** Returns whether the other clauses only thank. Without punctuation, a fault may stand in the same one: 不评了还没好. */
+    /** Returns whether the words say nothing else. A few characters can be a request: 别问了赶紧来人. */
     public boolean onlyDeclinesRating() {
-        return !said.statesFault()
-                && !said.has(Cue.PERSISTS)
-                && !said.has(Cue.NOT_YET)
-                && said.parts().stream()
-                        .allMatch(part -> declines(part) || (part.has(Cue.THANKS) && part.length() <= LONGEST_FILLER));
+        if (said.message().isEnglish()) {
+            return Set.of("i", "it", "me", "this", "again", "thanks")
+                    .containsAll(english(said)
+                            .without(said.text(), "no-rating", "opening", "courtesy")
+                            .words());
+        }
+        String rest = said.text();
+        for (Cues.Found found : said.cues().of(Cue.NO_RATING).toList()) {
+            rest = rest.replace(found.word(), "");
+        }
+        return FILLER.replaceAll(REFUSES_SURVEY.replaceAll(rest, ""), "").isEmpty();
     }
 
     /** Returns whether the words speak of giving a rating: 我想打个分. */
@@ -79,17 +97,17 @@ public record Verdict(Clause said) {
 
     private static boolean declines(Clause part) {
         if (part.message().isEnglish()) {
-            EnglishWords english = new EnglishWords(
-                    part.situation().texts(), part.message().reader().directory());
-            return english.has("no-rating", part.text())
-                    && english.without(part.text(), "no-rating", "opening", "courtesy")
-                                    .words()
-                                    .size()
-                            <= 2;
+            return english(part).has("no-rating", part.text());
         }
-        return part.cues()
+        boolean setPhrase = part.cues()
                 .of(Cue.NO_RATING)
-                .anyMatch(found -> part.length() - (found.to() - found.from()) <= LONGEST_FILLER);
+                .anyMatch(found -> part.length() - found.word().length() <= AROUND_SET_PHRASE);
+        return (setPhrase || REFUSES_SURVEY.occursIn(part.text())) && !DENIES_REFUSAL.occursIn(part.text());
+    }
+
+    private static EnglishWords english(Clause clause) {
+        return new EnglishWords(
+                clause.situation().texts(), clause.message().reader().directory());
     }
 
     /** Returns whether the words can only be a rating, as 2分 and 不满意 are and a bare 2 is not. */

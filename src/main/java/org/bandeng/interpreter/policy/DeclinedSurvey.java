@@ -31,7 +31,10 @@ record DeclinedSurvey(Turn turn, Situation situation, Clause said, Decision deci
             return decision.withLast(decline);
         }
         Verdict verdict = new Verdict(said);
-        boolean declines = verdict.declinesRating() && answersSurvey(asked);
+        // 不用问了，肯定5分 answers the survey.
+        boolean declines = verdict.declinesRating()
+                && answersSurvey(asked)
+                && decision.each(FollowUpCommand.Rate.class).noneMatch(rate -> rate.stated() && rate.score() > 0);
         if (cancels()
                 || (declines && verdict.onlyDeclinesRating() && !decision.has(GeneralCommand.RequestPerson.class))) {
             return Decision.of(decline);
@@ -65,15 +68,17 @@ record DeclinedSurvey(Turn turn, Situation situation, Clause said, Decision deci
                 && !situation.surveyed().isEmpty();
     }
 
-    /** Right after the survey, there is nothing else to cancel. */
+    /** Right after the survey, there is nothing else to cancel or to skip. */
     private boolean cancels() {
         Command only = decision.only();
         return turn.subject() instanceof Subject.OfTicket about
                 && about.ticket().awaitsVerdict()
                 && answersSurvey(List.of(about.ticket()))
                 && !situation.isAsking(OpenQuestion.OfDialog::isForText)
-                && turn.isExact()
-                && (only instanceof DialogCommand.Cancel || turn.starts(only, script -> script.isForEvent("cancel")));
+                && (said.text().equals("跳过")
+                        || (turn.isExact()
+                                && (only instanceof DialogCommand.Cancel
+                                        || turn.starts(only, script -> script.isForEvent("cancel")))));
     }
 
     /** Words that would lead to the question for a score are only noted, unless they ask for it. */

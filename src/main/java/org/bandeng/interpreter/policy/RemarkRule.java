@@ -2,6 +2,7 @@ package org.bandeng.interpreter.policy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
@@ -24,9 +25,20 @@ import org.bandeng.interpreter.command.Label;
 record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
     Decision apply() {
+        if (asksAboutFinishedWork()) {
+            return decision.withLast(GeneralCommand.PassOn.BESIDE_NOTE);
+        }
         Command remark = remark().orElse(null);
-        if (remark == null || (turn.startsReport() ? isClearReport() : remark.isNote())) {
+        if (remark == null || (!turn.startsReport() && remark.isNote())) {
             return decision;
+        }
+        if (turn.startsReport() && isClearReport()) {
+            // The question for a score would keep the report waiting.
+            return decision.flatMap(command -> Stream.of(
+                    command instanceof FollowUpCommand.Fixed fixed
+                                    && fixed.ticket().awaitsVerdict()
+                            ? FollowUpCommand.Comment.plain(fixed.ticket(), fixed.words())
+                            : command));
         }
         List<Command> others = decision.commands().stream()
                 .filter(command -> !isReplaced(command))
@@ -40,7 +52,20 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
         boolean read = turn.withStaff()
                 || kept.has(GeneralCommand.PassOn.class)
                 || (remark instanceof FollowUpCommand.Rate rate && rate.score() < ThresholdRule.LOWEST_GOOD_SCORE);
-        return !read && readsLikeReport() ? kept.withLast(GeneralCommand.PassOn.BESIDE_NOTE) : kept;
+        // What may be a matter for today must not rank with chatter.
+        Command passOn = said.today().isPresent() && !said.has(Cue.REPAIRED)
+                ? new GeneralCommand.PassOn("passed-on-brief")
+                : GeneralCommand.PassOn.BESIDE_NOTE;
+        return !read && readsLikeReport() ? kept.withLast(passOn) : kept;
+    }
+
+    /** The reply promises an answer, but a finished ticket is in no list that staff work through: 没修好我怎么评价. */
+    private boolean asksAboutFinishedWork() {
+        return decision.only() instanceof FollowUpCommand about
+                && about.reply().equals("question")
+                && about.ticket().isFinished()
+                && !said.hasFaqEntry()
+                && !turn.withStaff();
     }
 
     /** Returns whether the final decision has kept words as a remark that may be a matter of their own. */
@@ -101,11 +126,32 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
                 : Optional.empty();
     }
 
-    /** The evidence must stand in the words: 另外, or an address and a fault. The English cue "also" is as common in praise. */
+    /**
+     * The evidence must stand in the words: 另外, or a fault with an address or a plea. What comes before 修好了 may be what was repaired. The
+     * English cue "also" is as common in praise.
+     */
     private boolean isClearReport() {
-        boolean announced = said.announcesMatter() && !turn.message().isEnglish();
-        return !said.has(Cue.REPAIRED)
-                && (said.statesFault() ? announced || said.hasAddress() : announced && said.mayBeReport());
+        List<Clause> parts = said.parts();
+        int repaired = IntStream.range(0, parts.size())
+                .filter(part -> parts.get(part).has(Cue.REPAIRED))
+                .max()
+                .orElse(-1);
+        Clause rest = repaired < 0
+                ? said
+                : parts.stream().skip(repaired + 1L).reduce(Clause::and).orElse(null);
+        if (rest == null) {
+            return false;
+        }
+        if (turn.message().isEnglish()) {
+            return rest.hasAddress();
+        }
+        boolean announced = rest.announcesMatter();
+        boolean asksForHelp = rest.statesFault()
+                && rest.isSureReport()
+                && rest.parts().stream().anyMatch(Clause::isQuestion);
+        return asksForHelp
+                || (announced || rest.hasAddress())
+                        && (rest.statesFault() || (announced ? rest.mayBeReport() : rest.isSureReport()));
     }
 
     private boolean isReplaced(Command command) {

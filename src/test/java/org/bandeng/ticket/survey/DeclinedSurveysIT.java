@@ -31,6 +31,10 @@ class DeclinedSurveysIT extends SurveyStories {
             不想评价，别再问了 | 不再问您
             我不评了，谢谢 | 不再问您
             以后不要再问我了 | 不再问您
+            别老让我评价了行不行 | 不再问您
+            我不会弄这些，评分就免了吧 | 不再问您
+            以后这种调查不要发给我 | 不再问您
+            跳过 | 不再问您
             取消 | 不再问您
             算了 | 不再问您
             退订 | 不再问您
@@ -76,6 +80,23 @@ class DeclinedSurveysIT extends SurveyStories {
     @ValueSource(strings = {"不想评价，没修好", "别问了灯又坏了"})
     void theRestOfTheMessageCounts(String words) {
         assertThat(resident.says(words)).contains("不再问您", "重新打开");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"别问了赶紧来人", "别问了我要投诉", "不想评太差了", "别再发通知了", "Stop asking and send somebody"})
+    void aRefusalSwallowsNoRequest(String words) throws Exception {
+        resident.says(words);
+
+        assertThat(page("/inbox").text()
+                        + page("/inbox?view=passed-on").text()
+                        + page("/inbox/tickets/" + lamp).select(".history").text())
+                .contains(words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"不是不想评价，是还没回家看", "我没说不评价，晚点再说", "不用问了，肯定5分", "师傅特别好，给个好评价"})
+    void aLookAlikeIsNoRefusal(String words) {
+        assertThat(resident.says(words)).doesNotContain("不再问您");
     }
 
     private void after(Duration time, String notice) {

@@ -85,6 +85,48 @@ class SurveyRemarksIT extends SurveyStories {
         assertThat(otherTickets()).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"5分，灯修好了，另外3号楼1单元电梯停了", "灯修好了，另外3号楼电梯坏了"})
+    void aReportAfterThePraiseOpensItsTicket(String messages) {
+        List.of(messages.split(" /")).forEach(resident::says);
+
+        assertThat(otherTickets()).hasSize(1);
+    }
+
+    @Test
+    void aMatterForTodayRanksAboveChatter() throws Exception {
+        resident.says("5");
+
+        assertThat(resident.says("家里水管漏水了，地上全是水")).contains("另一件事");
+
+        assertThat(page("/inbox").select("[data-reason=WAITING]").text()).contains("水管漏水");
+    }
+
+    @Test
+    void anEnglishFaultAfterTheScoreCanBeRegistered() {
+        resident.says("5");
+
+        assertThat(resident.says("Also the lift in building 5 unit 1 is not working"))
+                .contains("staff will read it", "new problem");
+        resident.says("new problem");
+
+        assertThat(otherTickets()).singleElement().asString().contains("lift");
+    }
+
+    @Test
+    void whatWasRepairedAtAnAddressIsNoReport() {
+        resident.says("5分，5号楼2单元的水龙头漏水，师傅顺便也修好了");
+
+        assertThat(otherTickets()).isEmpty();
+    }
+
+    @Test
+    void aQuestionAboutFinishedWorkReachesStaff() throws Exception {
+        resident.says("没修好我怎么评价");
+
+        assertThat(page("/inbox?view=passed-on").text()).contains("没修好我怎么评价");
+    }
+
     private List<Object> otherTickets() {
         return program.rows("select summary from ticket where number <> " + lamp).stream()
                 .map(row -> row.get("summary"))

@@ -45,7 +45,7 @@ public class ResidentTicketService {
      */
     public Mono<String> rate(Ticket ticket, int score, @Nullable String words, @Nullable Integer version) {
         int seen = version == null ? SurveyService.LATEST_VERSION : version;
-        return change(ticket, () -> surveys.findUnanswered(ticket.resident(), ticket.number(), seen)
+        return change(ticket, () -> surveys.findRatable(ticket.resident(), ticket.number(), seen)
                 .flatMap(survey -> surveys.rateAsSeen(ticket.resident(), ticket.number(), score, seen))
                 .flatMap(rated -> remark(ticket, words)
                         .then(rated.low() ? residents.handOver(ticket.resident()) : Mono.empty())

@@ -3,6 +3,7 @@ package org.bandeng.reporting;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
@@ -38,9 +39,12 @@ public record DateRange(LocalDate first, LocalDate last) {
                 day(from, "from").orElse(LocalDate.MIN), day(until, "until").orElse(LocalDate.MAX));
     }
 
-    /** Returns the span before this one: as many months if it consists of whole months, otherwise as many days. */
+    /** Returns the span before this one: as many whole months, the same days of the month before, or else as many days. */
     public DateRange previous() {
         LocalDate next = last.plusDays(1);
+        if (first.getDayOfMonth() == 1 && YearMonth.from(first).equals(YearMonth.from(next))) {
+            return new DateRange(first.minusMonths(1), last.minusMonths(1));
+        }
         ChronoUnit unit = first.getDayOfMonth() == 1 && next.getDayOfMonth() == 1 ? ChronoUnit.MONTHS : ChronoUnit.DAYS;
         return new DateRange(first.minus(unit.between(first, next), unit), first.minusDays(1));
     }

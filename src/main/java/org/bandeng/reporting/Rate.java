@@ -16,7 +16,7 @@ public enum Rate {
     /** 满意率. */
     SATISFIED(Figure.SATISFIED, Figure.RATED),
     /** 评价率. */
-    ANSWERED(Figure.RATED, Figure.ASKED),
+    ANSWERED(Figure.ANSWERED, Figure.ASKED),
     /** The unhappy residents who were satisfied in the end. */
     WON_BACK(Figure.WON_BACK, Figure.UNHAPPY);
 

@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.ticket.Resolution;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketGists;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketVisibility;
@@ -32,6 +34,7 @@ public class RatingRows {
 
     private final RatingQueries ratings;
     private final TicketQueries tickets;
+    private final TicketGists gists;
     private final StaffRepository staff;
     private final MessageSource messages;
     private final Times times;
@@ -39,7 +42,8 @@ public class RatingRows {
     /**
      * One survey as its reader may see it.
      *
-     * @param mark null if the resident has not answered
+     * @param gist what the ticket is about, without names, numbers and rooms
+     * @param mark null if the resident has given none
      * @param resolver empty if unknown
      * @param sequel what came of a low mark, step by step; empty for other marks
      */
@@ -47,6 +51,7 @@ public class RatingRows {
             TicketNumber number,
             String category,
             String place,
+            String gist,
             Instant askedAt,
             @Nullable Instant answeredAt,
             @Nullable Integer mark,
@@ -71,6 +76,7 @@ public class RatingRows {
                                         words.category(
                                                 selection.titles().getOrDefault(ticket.category(), ticket.title())),
                                         selection.directory().nameOf(ticket.place()),
+                                        PersonalData.redact(gists.of(visibility.mask(ticket))),
                                         rating.askedAt(),
                                         rating.answeredAt(),
                                         rating.mark(),

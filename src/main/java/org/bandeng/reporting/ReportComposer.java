@@ -238,7 +238,7 @@ final class ReportComposer {
 
     private void ratings() {
         Group total = figures.total();
-        if (total.count(Figure.RATED) == 0) {
+        if (total.count(Figure.ANSWERED) == 0) {
             return;
         }
         section("ratings");

@@ -14,11 +14,11 @@ class DateRangeTest {
         "2026-12-06, 2027-01-04, 2026-11-06, 2026-12-05",
         "2027-03-01, 2027-03-31, 2027-02-01, 2027-02-28",
         "2027-01-01, 2027-03-31, 2026-10-01, 2026-12-31",
-        "2027-01-01, 2027-01-04, 2026-12-28, 2026-12-31",
+        "2027-01-01, 2027-01-04, 2026-12-01, 2026-12-04",
+        "2027-03-01, 2027-03-30, 2027-02-01, 2027-02-28",
         "2027-01-04, 2027-01-04, 2027-01-03, 2027-01-03"
     })
-    void wholeMonthsAreComparedWithWholeMonths(
-            LocalDate first, LocalDate last, LocalDate before, LocalDate beforeLast) {
+    void aMonthIsComparedWithTheMonthBefore(LocalDate first, LocalDate last, LocalDate before, LocalDate beforeLast) {
         assertThat(new DateRange(first, last).previous()).isEqualTo(new DateRange(before, beforeLast));
     }
 

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.bandeng.community.StaffMember;
 import org.bandeng.publishing.DialogPublisher;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ui.Times;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +32,7 @@ class FiguresIT extends FigureStories {
         accepts("赵师傅", slow);
         passesItsDeadline(slow);
         accepts("管理员", slow);
+        Instant second = ticket(slow).dueAt();
         passesItsDeadline(slow);
         accepts("陈秀英", slow);
         TicketNumber quick = TestResident.of(program).reports("4号楼1单元楼道灯坏了");
@@ -44,6 +48,10 @@ class FiguresIT extends FigureStories {
             assertThat(cell(figures, late, "按时率").text()).isEqualTo("0% 0/1");
             assertThat(behind(cell(figures, late, "在手里超时"))).containsExactly(slow.toString());
         }
+        assertThat(page(cell(figures, "管理员", "在手里超时").select("a").attr("href"))
+                        .select("[data-label=在本人手里超时]")
+                        .text())
+                .isEqualTo(program.bean(Times.class).show(second));
         assertThat(cell(figures, "陈秀英", "按时率").text()).isEqualTo("100% 2/2");
         assertThat(cell(figures, "陈秀英", "办结用时").text()).isEqualTo("20 分钟");
         assertThat(figures.select("#people tbody th").eachText()).endsWith("陈秀英");
@@ -54,6 +62,20 @@ class FiguresIT extends FigureStories {
     private static void passesItsDeadline(TicketNumber number) {
         clock.goOn(Duration.between(clock.instant(), ticket(number).dueAt()).plusMinutes(1));
         await("a new deadline").until(() -> !ticket(number).isOverdue(clock.instant()));
+    }
+
+    @Test
+    void theTimeInWhichATicketWasFinishedIsNobodysOwn() throws Exception {
+        TicketNumber number = TestResident.of(program).reports("1号楼2单元楼道灯坏了");
+        accepts("赵师傅", number);
+        resolves("赵师傅", number, "换了灯泡");
+        clock.goOn(Duration.ofHours(5));
+        wangFang.does(TicketAction.REOPEN, number, "又坏了");
+        accepts("赵师傅", number);
+        clock.goOn(Duration.ofMinutes(10));
+        resolves("赵师傅", number, "换了开关");
+
+        assertThat(cell(page(FIGURES), "赵师傅", "办结用时").text()).isEqualTo("10 分钟");
     }
 
     @Test

@@ -55,7 +55,7 @@ class RatingsPageIT extends FigureStories {
     @Test
     void aLowMarkShowsWhatCameOfIt() throws Exception {
         Document first = page(RATINGS);
-        assertThat(List.of("满意率", "评价率", "其中低分", "低分后转为满意"))
+        assertThat(List.of("满意率", "评价率", "其中低分或说没办好", "最后转为满意"))
                 .map(name -> tile(first, name).text())
                 .containsExactly("50% 1/2", "67% 2/3", "1", "0% 0/1");
         assertThat(first.select("#spread li").eachText()).containsExactly("5 分 0", "4 分 1", "3 分 0", "2 分 0", "1 分 1");
@@ -72,8 +72,24 @@ class RatingsPageIT extends FigureStories {
 
         Document later = page(RATINGS);
         assertThat(later.select(".sequel").text()).endsWith("后来评了 5 分");
-        assertThat(tile(later, "低分后转为满意").text()).isEqualTo("100% 1/1");
-        assertThat(page("/inbox/figures/week?of=" + today()).text()).contains("打了低分的居民有 1 位，其中 1 位");
+        assertThat(tile(later, "最后转为满意").text()).isEqualTo("100% 1/1");
+        assertThat(page("/inbox/figures/week?of=" + today()).text()).contains("居民有 1 人次，其中 1 人次");
+    }
+
+    @Test
+    void aResidentWhoOnlySaysNotFixedIsHeard() throws Exception {
+        TestResident angry = TestResident.of(program);
+        repaired(angry, "9号楼1单元楼道灯坏了");
+
+        assertThat(angry.says("没修好，师傅根本没来")).contains("重新打开");
+
+        Document page = page(RATINGS + "?mark=unsatisfied");
+        assertThat(page.selectFirst(".ratings li").text()).contains("说没办好", "师傅根本没来", "楼道灯坏了", "重新打开");
+        assertThat(List.of("满意率", "评价率", "最后转为满意"))
+                .map(name -> tile(page, name).text())
+                .containsExactly("50% 1/2", "75% 3/4", "0% 0/2");
+        assertThat(page(page.select("a:containsOwn(本月)").attr("href")).select(".ratings li"))
+                .hasSize(2);
     }
 
     @Test

@@ -163,7 +163,9 @@ final class RecomputedFigures {
         assertSatisfied(shown.apply("满意率"), mark -> holder(mark.resolution).equals(person));
         assertMedian(shown.apply("办结用时"), finished.stream().map(entry -> {
             int first = entry.history.size() - 1;
-            while (first > 0 && holder(entry.history.get(first - 1)).equals(person)) {
+            while (first > 0
+                    && entry.history.get(first).action() != TicketAction.REOPEN
+                    && holder(entry.history.get(first - 1)).equals(person)) {
                 first--;
             }
             return Duration.between(entry.history.get(first).at(), resolvedAt(entry));

@@ -53,7 +53,7 @@ record FigureForm(MultiValueMap<String, String> parameters) {
     Figure ratingFigure() {
         String mark = value(Dimension.MARK.code());
         String code = mark.matches("[1-5]?") ? value(FIGURE) : mark;
-        return code.isEmpty() ? Figure.RATED : figure(code, true);
+        return code.isEmpty() ? Figure.ANSWERED : figure(code, true);
     }
 
     private static Figure figure(String code, boolean surveys) {

@@ -93,6 +93,11 @@ class StatisticsController {
                 .zipWith(staff.names())
                 .map(found -> model.addAttribute("days", query.days())
                         .addAttribute("counted", counted)
+                        .addAttribute(
+                                "missed",
+                                counted.contains(Figure.MISSED)
+                                        ? statistics.missedAt(selection, form.shownOf(found.getT1()))
+                                        : Mono.empty())
                         .addAttribute("narrowedTo", Narrowing.of(selection, found.getT2()))
                         .addAttribute(
                                 "paging", new Paging(query.parameters(counted), form.page(), found.getT1().length))

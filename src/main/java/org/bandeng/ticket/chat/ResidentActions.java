@@ -1,6 +1,7 @@
 package org.bandeng.ticket.chat;
 
 import java.util.Map;
+import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.chinese.Markup;
@@ -69,11 +70,13 @@ class ResidentActions {
 
     Mono<Map<String, String>> rate(DialogAction.Rate rate, MessageContext context) {
         // A button names its resolution, although the ticket may have been resolved again or merged since.
-        TapRating asked = TapRating.of(
-                        context.content() instanceof InboundMessage.Content.Text said ? said.choice() : "")
-                .orElseGet(() -> new TapRating(rate.ticket(), rate.score(), SurveyService.LATEST_VERSION));
-        return Mono.justOrEmpty(TicketNumber.parse(asked.ticket()))
-                .flatMap(number -> surveys.rateAsSeen(context.resident().id(), number, rate.score(), asked.version()))
+        Optional<TapRating> tapped = tappedRating(context);
+        boolean corrects = tapped.isEmpty()
+                && RatingParser.ownsMistake(context.understood().text());
+        return Mono.justOrEmpty(TicketNumber.parse(tapped.map(TapRating::ticket).orElse(rate.ticket())))
+                .flatMap(number -> corrects
+                        ? surveys.rateAgain(context.sender(), number, rate.score())
+                        : surveys.rateAsSeen(context.sender(), number, rate.score(), versionSeen(context)))
                 .defaultIfEmpty(new SurveyService.RatingResult(false, false))
                 .flatMap(rated -> {
                     Map<String, String> known =
@@ -82,6 +85,15 @@ class ResidentActions {
                             ? residents.handOver(context.resident().id()).thenReturn(known)
                             : Mono.just(known);
                 });
+    }
+
+    private static Optional<TapRating> tappedRating(MessageContext context) {
+        return TapRating.of(context.content() instanceof InboundMessage.Content.Text said ? said.choice() : "");
+    }
+
+    /** Returns the version of the ticket that a tapped button of a survey is about. Typed words are about the latest one. */
+    static int versionSeen(MessageContext context) {
+        return tappedRating(context).map(TapRating::version).orElse(SurveyService.LATEST_VERSION);
     }
 
     Mono<Void> decline(DialogAction.DeclineSurvey decline, MessageContext context) {

@@ -1,6 +1,8 @@
 package org.bandeng.ticket.chat;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
@@ -28,11 +30,19 @@ class SurveyTapHandlers implements CommandHandlers {
     public List<CommandHandler<?>> handlers() {
         return List.of(CommandHandler.of(
                 GeneralCommand.TapRating.class, (tap, context) -> Mono.justOrEmpty(TicketNumber.parse(tap.ticket()))
-                        .flatMap(ticket -> surveys.findUnanswered(context.sender(), ticket, tap.version()))
+                        .flatMap(ticket -> surveys.findRatable(context.sender(), ticket, tap.version()))
                         .flatMap(survey -> actions.execute(new DialogAction.FindTicket(tap.ticket()), context))
+                        .map(ticket -> withNumber(ticket, tap.ticket()))
                         .flatMap(ticket -> dialogs.runTurn(
                                 context,
                                 FollowUpHandlers.survey(
                                         ticket, tap.score(), "", Input.Words.of(String.valueOf(tap.score())))))));
+    }
+
+    /** A merged ticket is found as the one that replaced it, but the rating and its remark are about its own repair. */
+    private static Input.Outcome withNumber(Input.Outcome ticket, String number) {
+        Map<String, String> values = new HashMap<>(ticket.values());
+        values.put("ticket.number", number);
+        return new Input.Outcome(values, List.of());
     }
 }

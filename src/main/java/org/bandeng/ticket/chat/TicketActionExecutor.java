@@ -97,9 +97,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 values(
                         DialogAction.Urge.class,
                         (urge, context) -> applyWithNote(urge.ticket(), TicketAction.URGE, urge.note(), context)),
-                values(
-                        DialogAction.Reopen.class,
-                        (again, context) -> applyWithNote(again.ticket(), TicketAction.REOPEN, again.note(), context)),
+                values(DialogAction.Reopen.class, this::reopen),
                 values(DialogAction.LocateTicket.class, this::locate),
                 values(DialogAction.Withdraw.class, this::withdraw),
                 values(DialogAction.Rate.class, (action, context) -> residentActions.rate(action, context)),
@@ -221,12 +219,20 @@ class TicketActionExecutor implements DialogActionExecutor {
                         : addWords(ticket, action.note(), context));
     }
 
+    private Mono<Map<String, String>> reopen(DialogAction.Reopen again, MessageContext context) {
+        return applyWithNote(again.ticket(), TicketAction.REOPEN, again.note(), context)
+                .delayUntil(values -> Mono.justOrEmpty(TicketNumber.parse(again.ticket()))
+                        .filter(any -> "true".equals(values.get("reopened")))
+                        .flatMap(number -> surveys.answerNotFixed(context.sender(), number, again.note())));
+    }
+
     private Mono<Map<String, String>> retractRating(DialogAction.RetractRating action, MessageContext context) {
         return attempt(
                 action.ticket(),
                 "retracted",
                 context,
-                ticket -> surveys.retract(context.sender(), ticket.id(), action.note()));
+                ticket -> surveys.retract(
+                        context.sender(), ticket.id(), ResidentActions.versionSeen(context), action.note()));
     }
 
     private Mono<Map<String, String>> merge(DialogAction.Merge action, MessageContext context) {

@@ -76,7 +76,8 @@ public class TicketSubjects {
                 .collect(Collectors.groupingBy(term -> term, Collectors.counting()));
         return terms.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, own -> own.getValue().stream()
                 .filter(term -> uses.getOrDefault(term, 0L) > 1)
-                .max(Comparator.comparing(term -> uses.getOrDefault(term, 0L)))
+                .max(Comparator.comparing((String term) -> uses.getOrDefault(term, 0L))
+                        .thenComparing(Comparator.naturalOrder()))
                 .orElse("")));
     }
 }

@@ -49,29 +49,29 @@ public enum Figure implements Coded {
 
     /** The surveys about the resolutions of the period. Each counts for the person whose resolution it asks about. */
     ASKED(FigureSource.SURVEYS, "true"),
-    /** Those of them that have a mark. */
+    /** Those of them that were answered, with a mark or by saying that it is not fixed. */
+    ANSWERED(FigureSource.SURVEYS, "(s.score is not null or s.answered_at is not null)"),
+    /** Those that have a mark. */
     RATED(FigureSource.SURVEYS, "s.score is not null"),
     /** Those with a good mark. */
     SATISFIED(FigureSource.SURVEYS, "s.score >= " + Figure.LOWEST_GOOD_MARK),
-    /** Those with a neutral or a low mark. */
-    UNSATISFIED(FigureSource.SURVEYS, "s.score < " + Figure.LOWEST_GOOD_MARK),
-    /** Those with a remark. */
-    REMARKED(FigureSource.SURVEYS, "s.score is not null and s.comment <> ''"),
-    /** Those with a mark that can reopen the ticket. */
-    LOW(FigureSource.SURVEYS, "s.score <= " + Figure.HIGHEST_LOW_MARK),
-    /** The first low mark of each resident on each ticket. */
+    /** All other answers. */
+    UNSATISFIED(
+            FigureSource.SURVEYS,
+            "coalesce(s.score < %d, s.answered_at is not null)".formatted(Figure.LOWEST_GOOD_MARK)),
+    /** The answers with words. */
+    REMARKED(FigureSource.SURVEYS, "s.comment <> ''"),
+    /** The answers that can reopen the ticket. */
+    LOW(FigureSource.SURVEYS, isLow("s")),
+    /** The first such answer of each resident on each ticket. */
     UNHAPPY(FigureSource.SURVEYS, LOW.condition + """
-             and not exists (select from survey o
-                where o.ticket_id = t.id and o.resident_id = s.resident_id and o.id < s.id and o.score <= %s)""".formatted(Figure.HIGHEST_LOW_MARK)),
-    /** Those of them whose resident's last mark on the ticket is good. */
+             and not exists (select from survey o where o.ticket_id = t.id and o.resident_id = s.resident_id and o.id < s.id and %s)""".formatted(isLow("o"))),
+    /** Those of them whose resident's last answer on the ticket is a good mark. */
     WON_BACK(FigureSource.SURVEYS, UNHAPPY.condition + """
-             and (select score from survey o where o.ticket_id = t.id and o.resident_id = s.resident_id and score is not null
+             and (select score from survey o where o.ticket_id = t.id and o.resident_id = s.resident_id and answered_at is not null
                 order by id desc limit 1) >=\s""" + Figure.LOWEST_GOOD_MARK);
 
     public static final int LOWEST_GOOD_MARK = 4;
-
-    /** The SQL for a ticket {@code t}. After an emergency, the neutral mark is low too. */
-    static final String HIGHEST_LOW_MARK = "(" + SurveyService.LOW + " + t.urgent::int)";
 
     private final FigureSource source;
     private final String condition;
@@ -119,6 +119,12 @@ public enum Figure implements Coded {
     /** Returns the SQL from {@code from} to the end of the conditions. */
     String rowsOf(Selection selection) {
         return source.rowsOf(selection) + " and " + condition;
+    }
+
+    /** Returns the SQL for a survey of a ticket {@code t}. After an emergency, the neutral mark is low too. */
+    static String isLow(String survey) {
+        return "coalesce(%1$s.score <= %2$d + t.urgent::int, %1$s.answered_at is not null)"
+                .formatted(survey, SurveyService.LOW);
     }
 
     private static String days(String range) {

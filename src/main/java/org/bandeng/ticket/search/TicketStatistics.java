@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
+import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.survey.Ratings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
@@ -97,6 +98,20 @@ public class TicketStatistics {
         return sql.stream(Long.class, query, selection.parameters(clock.instant()))
                 .collect(LongStream::builder, LongStream.Builder::add)
                 .map(ids -> ids.build().toArray());
+    }
+
+    private record Missed(TicketId id, Instant at) {}
+
+    /** Returns for some tickets when a deadline first passed in the hands of the selected person. */
+    public Mono<Map<TicketId, Instant>> missedAt(Selection selection, long[] tickets) {
+        return sql.query(
+                        Missed.class,
+                        "select f.id, min(f.at) as at%s and t.id = any(:ids::bigint[]) group by 1"
+                                .formatted(Figure.MISSED.rowsOf(selection)),
+                        selection
+                                .parameters(clock.instant())
+                                .with("ids", LongStream.of(tickets).boxed().toList()))
+                .collectMap(Missed::id, Missed::at);
     }
 
     /** Returns the tickets that a figure counts, the oldest first. Meant for a year at most. */

@@ -54,6 +54,13 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     /** How long a resident can correct a rating. */
     private static final Duration CORRECTION_WINDOW = Duration.ofHours(1);
 
+    /** A fault that returns later than this says little about the repair. */
+    private static final Duration RECENT = Duration.ofDays(14);
+
+    /** Holds for a survey {@code s} whose ticket has been resolved again since. */
+    private static final String EARLIER =
+            "s.asked_at < (select max(asked_at) from survey where ticket_id = s.ticket_id)";
+
     private static final String SELECT = """
             select s.id, t.number as ticket, s.asked_at, s.score, s.comment, s.resolver_id
             from survey s join ticket t on t.id = s.ticket_id\s""";
@@ -117,7 +124,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
 
     private Mono<Void> deleteUnanswered(Ticket ticket) {
         return sql.execute("""
-                delete from survey where ticket_id = $1 and score is null and asked_at >= (
+                delete from survey where ticket_id = $1 and score is null and answered_at is null and asked_at >= (
                     select max(at) from ticket_event where ticket_id = $1 and type = 'resolve')""", ticket.id());
     }
 
@@ -148,10 +155,19 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                         .orElse(stored)));
     }
 
-    /** Finds the survey that the resident saw at a version of the ticket; empty if it is answered. */
-    public Mono<Survey> findUnanswered(ResidentId resident, TicketNumber ticket, int version) {
+    /** Finds the survey that the resident saw at a version of the ticket, if it is unanswered or {@link #rateAsSeen} can correct it. */
+    public Mono<Survey> findRatable(ResidentId resident, TicketNumber ticket, int version) {
         return sql.queryFirst(
-                Survey.class, SELECT + "where s.score is null and s.id = " + SEEN, resident, ticket, version);
+                Survey.class,
+                SELECT + "where (s.score is null or s.answered_at > $4 and %s) and s.id = %s".formatted(EARLIER, SEEN),
+                resident,
+                ticket,
+                version,
+                correctableSince());
+    }
+
+    private Instant correctableSince() {
+        return clock.instant().minus(CORRECTION_WINDOW);
     }
 
     /** Returns each resident's latest answer about the repair of these tickets, or else their open survey. */
@@ -254,17 +270,53 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                         : applyRating(rated, actor(rated, resident), score));
     }
 
-    /** Like {@link #rate}, for the question at a version of the ticket. The rating of an earlier resolution changes no ticket. */
+    /**
+     * Like {@link #rate}, for the question at a version of the ticket. The rating of an earlier resolution changes no ticket, so a
+     * second one simply replaces it.
+     */
     public Mono<RatingResult> rateAsSeen(ResidentId resident, TicketNumber number, int score, int version) {
-        Mono<Ticket> earlier = version == LATEST_VERSION
-                ? Mono.empty()
-                : sql.update("""
-                                update survey s set score = $4, answered_at = $5 where score is null
-                                  and asked_at < (select max(asked_at) from survey where ticket_id = s.ticket_id) and id =\s""" + SEEN, resident, number, version, score, clock.instant())
-                        .filter(rows -> rows > 0)
-                        .flatMap(rows -> tickets.byNumber(number));
-        return earlier.map(ticket -> new RatingResult(score <= low(ticket), false))
+        Mono<RatingResult> earlier =
+                version == LATEST_VERSION ? Mono.empty() : rateEarlier(SEEN, resident, number, version, score);
+        return earlier.switchIfEmpty(Mono.defer(() -> rate(resident, number, score)));
+    }
+
+    /** Corrects the rating that the resident has just given, if it was for an earlier resolution. Otherwise like {@link #rate}. */
+    public Mono<RatingResult> rateAgain(ResidentId resident, TicketNumber number, int score) {
+        String justGiven = """
+                (select given.id from survey given join ticket on ticket.id = given.ticket_id
+                 where given.resident_id = $1 and ticket.number = $2 and ticket.version <= $3 and score is not null
+                 order by answered_at desc limit 1)""";
+        return rateEarlier(justGiven, resident, number, LATEST_VERSION, score)
                 .switchIfEmpty(Mono.defer(() -> rate(resident, number, score)));
+    }
+
+    private Mono<RatingResult> rateEarlier(
+            String survey, ResidentId resident, TicketNumber number, int version, int score) {
+        return sql.update(
+                        "update survey s set score = $4, answered_at = $5 where (score is null or answered_at > $6) and %s and id = %s"
+                                .formatted(EARLIER, survey),
+                        resident,
+                        number,
+                        version,
+                        score,
+                        clock.instant(),
+                        correctableSince())
+                .filter(rows -> rows > 0)
+                .flatMap(rows -> tickets.byNumber(number))
+                .map(ticket -> new RatingResult(score <= low(ticket), false));
+    }
+
+    /** Keeps the words of a resident who answers a recent survey by reopening the ticket. They have given no score, and still can. */
+    public Mono<Void> answerNotFixed(ResidentId resident, TicketNumber number, String words) {
+        return sql.execute(
+                "update survey set answered_at = $4, comment = $5 where answered_at is null and score is null and asked_at > $6 and id = "
+                        + SEEN,
+                resident,
+                number,
+                LATEST_VERSION,
+                clock.instant(),
+                words,
+                clock.instant().minus(RECENT));
     }
 
     /** Like {@link #rate}, for a rating of something larger. It says nothing of a resolution that has been reopened. */
@@ -321,15 +373,17 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
      * rating caused ends. A ticket that it has reopened stays open until the next rating, and its assignee reads the words.
      *
      * @param rated the ticket whose rating is meant; null for any
-     * @return the rated ticket; empty if the rating is older than an hour or a later resolution has replaced it
+     * @param version that of the ticket when the button was sent, or {@link #LATEST_VERSION}
+     * @return the rated ticket; empty if the rating is older than an hour, or a later resolution has replaced it or the button
      */
-    public Mono<Ticket> retract(ResidentId resident, @Nullable TicketId rated, String words) {
+    public Mono<Ticket> retract(ResidentId resident, @Nullable TicketId rated, int version, String words) {
         return sql.queryFirst(Retracted.class, """
                         update survey s set score = null, answered_at = null
-                        from (select id, score, answered_at from survey where resident_id = $1 and answered_at > $2
+                        from (select id, score, answered_at from survey where resident_id = $1 and answered_at > $2 and score is not null
                             and ($3::bigint is null or ticket_id = $3) order by answered_at desc limit 1) latest
                         where s.id = latest.id and asked_at = (select max(asked_at) from survey where ticket_id = s.ticket_id)
-                        returning s.ticket_id, latest.score, latest.answered_at""", resident, clock.instant().minus(CORRECTION_WINDOW), rated)
+                            and not exists (select from ticket_event where ticket_id = s.ticket_id and type = 'resolve' and version > $4)
+                        returning s.ticket_id, latest.score, latest.answered_at""", resident, correctableSince(), rated, version)
                 .flatMap(rating -> tickets.find(rating.ticketId)
                         .delayUntil(ticket -> rating.score <= low(ticket)
                                 ? waits.find(resident)

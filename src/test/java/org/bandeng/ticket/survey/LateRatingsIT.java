@@ -3,6 +3,7 @@ package org.bandeng.ticket.survey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Tags;
@@ -11,6 +12,7 @@ import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.chat.TicketLinks;
 import org.jsoup.nodes.Document;
@@ -54,11 +56,7 @@ class LateRatingsIT extends SurveyStories {
 
     @Test
     void eachButtonRatesItsOwnResolution() {
-        resolvedBy("赵师傅", "换了灯泡");
-        reopenedByStaff();
-        // WeChat takes only a few menus until the resident writes again.
-        resident.says("查进度");
-        resolvedBy("陈秀英", "换了开关");
+        resolvedTwice();
 
         assertThat(taps(resident, "换了灯泡", "非常不满意")).contains("您的意见记下了");
         resident.says("没有");
@@ -67,6 +65,57 @@ class LateRatingsIT extends SurveyStories {
 
         assertThat(surveys()).containsExactly("赵师傅 1", "陈秀英 5");
         assertThat(ticket(lamp).status()).isEqualTo(TicketStatus.CLOSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 赵师傅 1", "70, 赵师傅 3"})
+    void anOldButtonCorrectsOnlyItsOwnRating(int minutesLater, String first) {
+        resolvedTwice();
+        taps(resident, "换了灯泡", "一般");
+        resident.says("没有");
+        clock.goOn(Duration.ofMinutes(minutesLater));
+        taps(resident, "换了开关", "非常满意");
+        resident.says("没有");
+
+        taps(resident, "换了灯泡", "非常不满意");
+
+        assertThat(surveys()).containsExactly(first, "陈秀英 5");
+        assertThat(ticket(lamp).status()).isEqualTo(TicketStatus.CLOSED);
+    }
+
+    @Test
+    void aTypedCorrectionIsAboutTheRatingJustGiven() {
+        resolvedTwice();
+        taps(resident, "换了灯泡", "非常不满意");
+
+        resident.says("打错了，5分");
+
+        assertThat(surveys())
+                .satisfiesExactly(first -> assertThat(first).startsWith("赵师傅 5"), second -> assertThat(second)
+                        .isEqualTo("陈秀英"));
+    }
+
+    @Test
+    void aMergedTicketKeepsItsRatingAndRemark() throws Exception {
+        resolvedBy("赵师傅", "换了灯泡");
+        reopenedByStaff();
+        TestResident neighbour = TestResident.of(program);
+        neighbour.says("你好");
+        TicketNumber other = wangFang.registersFor(neighbour.openId(), "lighting", "5号楼2单元", "楼道灯坏了");
+        sends("/inbox/tickets/" + lamp, "/merge", "other=" + other);
+
+        assertThat(taps(resident, "换了灯泡", "非常不满意")).contains("编号 " + lamp);
+        resident.says("师傅态度很差");
+
+        assertThat(surveys()).containsExactly("赵师傅 1 师傅态度很差");
+    }
+
+    private void resolvedTwice() {
+        resolvedBy("赵师傅", "换了灯泡");
+        reopenedByStaff();
+        // WeChat takes only a few menus until the resident writes again.
+        resident.says("查进度");
+        resolvedBy("陈秀英", "换了开关");
     }
 
     @Test

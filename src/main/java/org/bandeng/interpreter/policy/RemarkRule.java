@@ -40,6 +40,11 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
                             ? FollowUpCommand.Comment.plain(fixed.ticket(), fixed.words())
                             : command));
         }
+        return keeping(remark);
+    }
+
+    /** Puts the remark in the place of what a model has made of its words. */
+    private Decision keeping(Command remark) {
         List<Command> others = decision.commands().stream()
                 .filter(command -> !isReplaced(command))
                 .toList();
@@ -149,9 +154,8 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
         boolean asksForHelp = rest.statesFault()
                 && rest.isSureReport()
                 && rest.parts().stream().anyMatch(Clause::isQuestion);
-        return asksForHelp
-                || (announced || rest.hasAddress())
-                        && (rest.statesFault() || (announced ? rest.mayBeReport() : rest.isSureReport()));
+        boolean reports = rest.statesFault() || (announced ? rest.mayBeReport() : rest.isSureReport());
+        return asksForHelp || (reports && (announced || rest.hasAddress()));
     }
 
     private boolean isReplaced(Command command) {

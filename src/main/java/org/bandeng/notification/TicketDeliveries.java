@@ -85,6 +85,14 @@ public class TicketDeliveries {
         return cancel(ticket, notices, List.of("pending", "held"));
     }
 
+    /** Like {@link #cancel}, for the notifications of one reader. */
+    public Mono<Void> cancelFor(ResidentId reader, long ticket, List<String> notices) {
+        return sql.execute("""
+                update delivery d set status = 'failed', problem = $4 from message m
+                where d.message_id = m.id and m.resident_id = $1 and m.ticket_id = $2 and m.notice = any($3::text[])
+                    and d.status in ('pending', 'held')""", reader, ticket, notices, Outbox.OUTDATED);
+    }
+
     private Mono<Void> cancel(long ticket, List<String> notices, List<String> statuses) {
         return sql.write(CANCEL, new Outdated(ticket, notices, statuses));
     }

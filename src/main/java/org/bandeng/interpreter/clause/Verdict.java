@@ -90,6 +90,11 @@ public record Verdict(Clause said) {
         return FILLER.replaceAll(REFUSES_SURVEY.replaceAll(rest, ""), "").isEmpty();
     }
 
+    /** Returns whether the words only ask to skip the question. */
+    public boolean skips() {
+        return said.text().equals("跳过");
+    }
+
     /** Returns whether the words speak of giving a rating: 我想打个分. */
     public boolean asksToRate() {
         return RatingParser.asksForOne(said.text());

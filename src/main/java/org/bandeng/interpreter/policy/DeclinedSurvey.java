@@ -75,7 +75,7 @@ record DeclinedSurvey(Turn turn, Situation situation, Clause said, Decision deci
                 && about.ticket().awaitsVerdict()
                 && answersSurvey(List.of(about.ticket()))
                 && !situation.isAsking(OpenQuestion.OfDialog::isForText)
-                && (said.text().equals("跳过")
+                && (new Verdict(said).skips()
                         || (turn.isExact()
                                 && (only instanceof DialogCommand.Cancel
                                         || turn.starts(only, script -> script.isForEvent("cancel")))));

@@ -19,7 +19,7 @@ import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
 import org.bandeng.data.UnitOfWork;
 import org.bandeng.data.Write;
-import org.bandeng.notification.Outbox;
+import org.bandeng.notification.TicketDeliveries;
 import org.bandeng.poll.Tally;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
@@ -83,6 +83,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     private final TicketRepository tickets;
     private final ResidentRepository residents;
     private final StaffWaits waits;
+    private final TicketDeliveries deliveries;
 
     /** Resolved lazily, because that service depends on this listener. */
     private final ObjectProvider<TicketService> ticketService;
@@ -198,11 +199,15 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
 
     /** Records that a resident does not want to be asked again, and drops the reminders that wait for them. They can still rate. */
     public Mono<Void> decline(ResidentId resident, TicketNumber ticket) {
-        return sql.execute("""
-                with declined as (update survey set declined_at = $4 where id = %s returning ticket_id)
-                update delivery d set status = 'failed', problem = $5 from message m join declined using (ticket_id)
-                where d.message_id = m.id and m.resident_id = $1 and d.status in ('pending', 'held')
-                  and m.notice in ('survey-again', 'unconfirmed', 'still-fixed')""".formatted(SEEN), resident, ticket, LATEST_VERSION, clock.instant(), Outbox.OUTDATED);
+        return sql.queryFirst(
+                        Long.class,
+                        "update survey set declined_at = $4 where id = %s returning ticket_id".formatted(SEEN),
+                        resident,
+                        ticket,
+                        LATEST_VERSION,
+                        clock.instant())
+                .flatMap(id ->
+                        deliveries.cancelFor(resident, id, List.of("survey-again", "unconfirmed", "still-fixed")));
     }
 
     /** Returns the resident who gave the latest low rating, or empty if there is none or two gave it at one time. */

@@ -297,7 +297,7 @@ class AccountKindsIT {
             }
 
             assertThat(browser.go(program.address() + "/simulator").awaitWords("#chat", "包饺子"))
-                    .contains("【服务通知】\n义诊");
+                    .contains("【服务通知】\n有活动：义诊");
         }
     }
 

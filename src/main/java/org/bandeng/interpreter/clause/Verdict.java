@@ -3,6 +3,7 @@ package org.bandeng.interpreter.clause;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.bandeng.chinese.EnglishText;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.RatingParser;
@@ -77,8 +78,8 @@ public record Verdict(Clause said) {
 
     /** Returns whether the words say nothing else. A few characters can be a request: 别问了赶紧来人. */
     public boolean onlyDeclinesRating() {
-        if (said.message().isEnglish()) {
-            return Set.of("i", "it", "me", "this", "again", "thanks")
+        if (EnglishText.isIn(said.text())) {
+            return Set.of("i", "it", "me", "this", "again", "thanks", "for", "a", "rating", "ratings")
                     .containsAll(english(said)
                             .without(said.text(), "no-rating", "opening", "courtesy")
                             .words());
@@ -101,7 +102,7 @@ public record Verdict(Clause said) {
     }
 
     private static boolean declines(Clause part) {
-        if (part.message().isEnglish()) {
+        if (EnglishText.isIn(part.text())) {
             return english(part).has("no-rating", part.text());
         }
         boolean setPhrase = part.cues()

@@ -24,9 +24,15 @@ import org.bandeng.interpreter.command.Label;
  */
 record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
+    /** Unlike words beside a note, it ranks with those who wait for a person. */
+    private static final Command AS_REQUEST = new GeneralCommand.PassOn("passed-on-brief");
+
     Decision apply() {
         if (asksAboutFinishedWork()) {
             return decision.withLast(GeneralCommand.PassOn.BESIDE_NOTE);
+        }
+        if (mayNotBeAboutTheRepair()) {
+            return decision.withLast(AS_REQUEST);
         }
         Command remark = remark().orElse(null);
         if (remark == null || (!turn.startsReport() && remark.isNote())) {
@@ -58,9 +64,8 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
                 || kept.has(GeneralCommand.PassOn.class)
                 || (remark instanceof FollowUpCommand.Rate rate && rate.score() < ThresholdRule.LOWEST_GOOD_SCORE);
         // What may be a matter for today must not rank with chatter.
-        Command passOn = said.today().isPresent() && !said.has(Cue.REPAIRED)
-                ? new GeneralCommand.PassOn("passed-on-brief")
-                : GeneralCommand.PassOn.BESIDE_NOTE;
+        Command passOn =
+                said.today().isPresent() && !said.has(Cue.REPAIRED) ? AS_REQUEST : GeneralCommand.PassOn.BESIDE_NOTE;
         return !read && readsLikeReport() ? kept.withLast(passOn) : kept;
     }
 
@@ -71,6 +76,20 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
                 && about.ticket().isFinished()
                 && !said.hasFaqEntry()
                 && !turn.withStaff();
+    }
+
+    /** The bot will ask whether the repair has failed. If it is another problem, a no or silence would leave it on a finished ticket. */
+    private boolean mayNotBeAboutTheRepair() {
+        return !turn.withStaff()
+                && !turn.startsReport()
+                && !decision.has(GeneralCommand.PassOn.class)
+                && !(decision instanceof Decision.Clarify)
+                && decision.each(FollowUpCommand.NotFixed.class)
+                        .anyMatch(doubt -> !doubt.sure()
+                                && doubt.ticket().isFinished()
+                                && (said.parts().size() > 1
+                                        || Problems.isUnlike(
+                                                said, doubt.ticket().script())));
     }
 
     /** Returns whether the final decision has kept words as a remark that may be a matter of their own. */

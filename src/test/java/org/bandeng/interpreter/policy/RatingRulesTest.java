@@ -38,6 +38,7 @@ class RatingRulesTest {
     @CsvSource(delimiter = '|', textBlock = """
             不想评价，别再问了 | true
             灯还是不亮，不评了 | true
+            Stop asking me for ratings | true
             楼上的人老说别再问了还把音响开得很大 | false
             """)
     void declinesWhateverIsGuessed(String words, boolean declines) {

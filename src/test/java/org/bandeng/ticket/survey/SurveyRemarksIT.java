@@ -113,6 +113,16 @@ class SurveyRemarksIT extends SurveyStories {
         assertThat(otherTickets()).singleElement().asString().contains("lift");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"4分，灯好了，但是单元门关不上", "别再问我打几分了，先把单元门修好再说"})
+    void aDoubtfulComplaintReachesStaffWhateverIsAnswered(String words) throws Exception {
+        resident.says(words);
+        resident.says("不是");
+
+        String waiting = page("/inbox").select("[data-reason=WAITING] a").attr("href");
+        assertThat(page(waiting).text()).contains(words);
+    }
+
     @Test
     void whatWasRepairedAtAnAddressIsNoReport() {
         resident.says("5分，5号楼2单元的水龙头漏水，师傅顺便也修好了");

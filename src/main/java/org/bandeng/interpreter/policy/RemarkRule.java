@@ -2,6 +2,7 @@ package org.bandeng.interpreter.policy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.KnownTicket;
@@ -24,16 +25,24 @@ import org.bandeng.interpreter.command.Label;
  */
 record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
+    /** The questions about a ticket that the bot may leave to staff. */
+    private static final Set<String> FOR_STAFF = Set.of("question", "other", "cost", "who");
+
     /** Unlike words beside a note, it ranks with those who wait for a person. */
     private static final Command AS_REQUEST = new GeneralCommand.PassOn("passed-on-brief");
 
     Decision apply() {
+        Decision kept = withRemark();
+        if (kept.has(GeneralCommand.PassOn.class)) {
+            return kept;
+        }
         if (asksAboutFinishedWork()) {
-            return decision.withLast(GeneralCommand.PassOn.BESIDE_NOTE);
+            return kept.withLast(GeneralCommand.PassOn.BESIDE_NOTE);
         }
-        if (mayNotBeAboutTheRepair()) {
-            return decision.withLast(AS_REQUEST);
-        }
+        return mayNotBeAboutTheRepair() ? kept.withLast(AS_REQUEST) : kept;
+    }
+
+    private Decision withRemark() {
         Command remark = remark().orElse(null);
         if (remark == null || (!turn.startsReport() && remark.isNote())) {
             return decision;
@@ -54,7 +63,7 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
         List<Command> others = decision.commands().stream()
                 .filter(command -> !isReplaced(command))
                 .toList();
-        if (others.size() == decision.commands().size()) {
+        if (others.size() == decision.commands().size() && !isAlsoTheRemark(remark)) {
             return decision;
         }
         Decision kept = decision.withCommands(
@@ -69,10 +78,20 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
         return !read && readsLikeReport() ? kept.withLast(passOn) : kept;
     }
 
+    /** A doubt or a reproach about the rated ticket gets its own reply, and still answers the question for a remark. */
+    private boolean isAlsoTheRemark(Command remark) {
+        return remark instanceof DialogCommand.Answer
+                && !turn.isExact()
+                && !said.isListed("not-fixed")
+                && decision.only() instanceof FollowUpCommand about
+                && about.ticket().rated()
+                && !about.is(FollowUpCommand.Withdraw.class, FollowUpCommand.Restore.class);
+    }
+
     /** The reply promises an answer, but a finished ticket is in no list that staff work through: 没修好我怎么评价. */
     private boolean asksAboutFinishedWork() {
         return decision.only() instanceof FollowUpCommand about
-                && about.reply().equals("question")
+                && FOR_STAFF.contains(about.reply())
                 && about.ticket().isFinished()
                 && !said.hasFaqEntry()
                 && !turn.withStaff();
@@ -82,7 +101,7 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
     private boolean mayNotBeAboutTheRepair() {
         return !turn.withStaff()
                 && !turn.startsReport()
-                && !decision.has(GeneralCommand.PassOn.class)
+                && !said.isListed("not-fixed")
                 && !(decision instanceof Decision.Clarify)
                 && decision.each(FollowUpCommand.NotFixed.class)
                         .anyMatch(doubt -> !doubt.sure()

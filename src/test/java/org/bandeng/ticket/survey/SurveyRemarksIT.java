@@ -123,6 +123,18 @@ class SurveyRemarksIT extends SurveyStories {
         assertThat(page(waiting).text()).contains(words);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            3分， | 灯好了，但是单元门关不上
+            3 / | 修好没几天又坏，希望能彻底解决
+            3 / | 排队要排到什么时候
+            """)
+    void aDoubtOrReproachIsStillTheRemark(String rating, String remark) {
+        List.of((rating + remark).split(" /")).forEach(resident::says);
+
+        assertThat(surveys()).containsExactly("赵师傅 3 " + remark);
+    }
+
     @Test
     void whatWasRepairedAtAnAddressIsNoReport() {
         resident.says("5分，5号楼2单元的水龙头漏水，师傅顺便也修好了");
@@ -130,11 +142,12 @@ class SurveyRemarksIT extends SurveyStories {
         assertThat(otherTickets()).isEmpty();
     }
 
-    @Test
-    void aQuestionAboutFinishedWorkReachesStaff() throws Exception {
-        resident.says("没修好我怎么评价");
+    @ParameterizedTest
+    @ValueSource(strings = {"没修好我怎么评价", "这次维修要收费吗"})
+    void aQuestionAboutFinishedWorkReachesStaff(String words) throws Exception {
+        resident.says(words);
 
-        assertThat(page("/inbox?view=passed-on").text()).contains("没修好我怎么评价");
+        assertThat(page("/inbox?view=passed-on").text()).contains(words);
     }
 
     private List<Object> otherTickets() {

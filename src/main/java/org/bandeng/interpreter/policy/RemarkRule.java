@@ -107,8 +107,9 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
                         .anyMatch(doubt -> !doubt.sure()
                                 && doubt.ticket().isFinished()
                                 && (said.parts().size() > 1
-                                        || Problems.isUnlike(
-                                                said, doubt.ticket().script())));
+                                        || (said.statesFault()
+                                                && Problems.isUnlike(
+                                                        said, doubt.ticket().script()))));
     }
 
     /** Returns whether the final decision has kept words as a remark that may be a matter of their own. */

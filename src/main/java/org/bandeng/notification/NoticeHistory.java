@@ -63,8 +63,8 @@ public class NoticeHistory {
     }
 
     /**
-     * Keeps the fields of the card that stands for a message, one on each line. They are one of its facts, so that whatever erases
-     * the message erases them too.
+     * Stores the fields of the card that was sent instead of a message, one on each line. They are stored in the message's facts, so
+     * erasing the message erases them too.
      */
     public Mono<Void> recordCard(long messageId, String fields) {
         return sql.execute(

@@ -45,7 +45,7 @@ public class RatingRows {
      * @param gist what the ticket is about, without names, numbers and rooms
      * @param mark null if the resident has given none
      * @param resolver empty if unknown
-     * @param sequel what came of a low mark, step by step; empty for other marks
+     * @param sequel the steps that followed a low mark; empty for other marks
      */
     public record Row(
             TicketNumber number,

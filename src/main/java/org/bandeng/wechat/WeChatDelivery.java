@@ -5,6 +5,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import lombok.RequiredArgsConstructor;
+import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.OpenId;
 import org.bandeng.data.StoreTimeouts;
 import org.bandeng.media.MediaService;
@@ -30,6 +31,7 @@ import reactor.core.publisher.Mono;
  */
 @Component
 @RequiredArgsConstructor
+@Slf4j
 class WeChatDelivery implements Delivery {
 
     private static final int SERVICE_UNAVAILABLE = 503;
@@ -89,6 +91,8 @@ class WeChatDelivery implements Delivery {
         String fields = MaskedNumbers.maskedIn(String.join("\n", card.data().values()), stored);
         Mono<Void> recorded = Mono.defer(() -> history.recordCard(message.messageId(), fields))
                 .timeout(timeouts.delivery())
+                .doOnError(problem -> log.warn(
+                        "The card of message {} could not be recorded for staff", message.messageId(), problem))
                 .onErrorComplete();
         return (route.channel() == Channel.TEMPLATE
                         ? api.sendTemplate(card, "m" + message.messageId(), message.urgent())

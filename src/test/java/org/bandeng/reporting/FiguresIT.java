@@ -101,6 +101,18 @@ class FiguresIT extends FigureStories {
     }
 
     @Test
+    void aPeriodWithoutTicketsHasNoRatesAndNoTimes() throws Exception {
+        Document figures = page(FIGURES + "?from=2020-01-01&until=2020-01-31");
+
+        assertThat(List.of("新登记", "期内办结"))
+                .map(name -> tile(figures, name).text())
+                .containsOnly("0");
+        assertThat(List.of("办结率", "按时率", "满意率", "接单用时", "办结用时"))
+                .map(name -> tile(figures, name).text())
+                .containsOnly("—");
+    }
+
+    @Test
     void aRenamedScriptHasOneRow() throws Exception {
         TicketNumber before = TestResident.of(program).reports("1号楼2单元楼道灯坏了");
         retitles("照明报修", "楼道照明");

@@ -42,7 +42,7 @@ class TemplateLabelsTest {
         }
     }
 
-    /** All notices get the same facts, so whatever tells two cards apart is their own wording. */
+    /** All notices get the same facts, so two cards can differ only in their own wording. */
     @ParameterizedTest
     @MethodSource("folders")
     void everyCardSaysWhatHasHappened(Path folder) {

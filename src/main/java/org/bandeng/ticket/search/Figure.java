@@ -37,7 +37,7 @@ public enum Figure implements Coded {
     /** The median time from when the person who finished a ticket got it until they resolved it. */
     OWN_UNTIL_RESOLVED(FigureSource.LAST_HANDS, "given_at", "t.resolved_at"),
 
-    /** The tickets that are open now, whatever the period. */
+    /** The tickets that are open now. The period does not limit them. */
     OPEN_NOW(FigureSource.OPEN_NOW, "true"),
     /** Those of them that have missed a deadline. */
     OVERDUE(FigureSource.OPEN_NOW, "first_missed(t, :now) is not null"),

@@ -27,7 +27,7 @@ enum FigureSource {
             FigureSource.COUNTED
                     + " and first_missed(t, :now) is not null and (t.open or t.late_since < :until and t.updated_at >= :from)"
                     + within("f.at")),
-    /** The tickets that are open now, whatever the period. */
+    /** The tickets that are open now. The period does not limit them. */
     OPEN_NOW(tickets("t.opened_at"), "t.open"),
     /** The surveys about the resolutions of the period, as {@code s}. A mark still counts if its ticket is withdrawn or merged later. */
     SURVEYS("""

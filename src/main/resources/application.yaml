@@ -54,13 +54,6 @@ spring:
       max-in-memory-size: 2MB
   session:
     timeout: 12h
-  webflux:
-    multipart:
-      max-parts: 40
-      # A larger part goes to a temporary file, which a household register with its ID numbers must not.
-      max-in-memory-size: 10MB
-      # Matches the limit of UploadFilter, so the page can reject an oversized photo and keep the text.
-      max-disk-usage-per-part: 21MB
   thymeleaf:
     enable-spring-el-compiler: true
     reactive:

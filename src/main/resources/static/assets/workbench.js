@@ -5,7 +5,7 @@ import './report.js';
 const detail = one('#detail');
 const DETAIL = /^\/inbox\/(tickets\/\d+|residents\/\d+|report)$/;
 const hasMouse = matchMedia('(min-width: 801px)');
-const failed = problem => toast(one('#toast').dataset[problem?.cause === 413 ? 'tooLarge' : 'failed']);
+const failed = problem => toast(one('#toast').dataset[{ 413: 'tooLarge', 429: 'busy' }[problem?.cause] ?? 'failed']);
 
 function morph(target, content) {
   Idiomorph.morph(target, content, { morphStyle: 'innerHTML' });

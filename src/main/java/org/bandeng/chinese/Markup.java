@@ -35,12 +35,18 @@ public final class Markup {
     /** A full-width bracket, which looks similar but cannot start a tag. */
     private static final String FULL_WIDTH_BRACKET = "＜";
 
+    /** Several thousand tags. A text with more is not parsed, because a few such requests at once would fill the heap. */
+    private static final long MAX_TREE_BYTES = 1_000_000;
+
     private Markup() {}
 
     /** Removes HTML tags and neutralises anything that could start a link. Keeps all other text. Idempotent. */
     public static String strip(String typed) {
         if (typed.indexOf('<') < 0) {
             return typed;
+        }
+        if (MarkupSize.estimateBytes(typed) > MAX_TREE_BYTES) {
+            return typed.replace("<", FULL_WIDTH_BRACKET);
         }
         Element body = Jsoup.parseBodyFragment(toHtml(typed)).body();
         body.select("script, style").remove();

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 import org.bandeng.spreadsheet.ImportLimiter;
+import org.bandeng.spreadsheet.MemoryBudget;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 import org.springframework.util.FileSystemUtils;
@@ -29,7 +30,7 @@ class PhotoCleaner {
 
     private static final int HEIC_SECONDS = 20;
 
-    /** One picture at a time: each takes up to 80 MB of memory while it is worked on. */
+    /** One picture at a time: each takes up to 60 MB of memory while it is worked on. */
     private final Scheduler scheduler = Schedulers.newBoundedElastic(1, 1_000, "photos");
 
     private final ImportLimiter imports;
@@ -52,7 +53,9 @@ class PhotoCleaner {
 
     private byte[] jpeg(byte[] bytes) throws IOException {
         double share = imports.isBusy() ? SHARE_BESIDE_IMPORT : 1;
-        return PictureScaler.jpeg(new PictureScaler(LONGEST_SIDE, share).read(bytes));
+        synchronized (MemoryBudget.DECODING) {
+            return PictureScaler.jpeg(new PictureScaler(LONGEST_SIDE, share).read(bytes));
+        }
     }
 
     /** Converts an iPhone's HEIC photo with libheif's command, because Java cannot read HEIC. */

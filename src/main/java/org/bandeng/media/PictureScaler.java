@@ -43,6 +43,9 @@ public record PictureScaler(int longestSide, double share) {
     /** For the result and one strip together. */
     private static final long MAX_BYTES = 60_000_000;
 
+    /** A larger strip would save some decoding, but the heap must also hold the bodies of other requests. */
+    private static final long MAX_STRIP_BYTES = 12_000_000;
+
     private static final int PIXELS_PER_DRAWING = 250_000;
     private static final float QUALITY = 0.85f;
 
@@ -99,7 +102,11 @@ public record PictureScaler(int longestSide, double share) {
         pen.scale(result.getWidth(), result.getHeight());
         pen.transform(upright);
         pen.scale(1.0 / width, 1.0 / height);
-        drawStrips(reader, pen, (int) (1 / scale), MAX_BYTES * share - 3 * pixels * scale * scale);
+        drawStrips(
+                reader,
+                pen,
+                (int) (1 / scale),
+                Math.min(MAX_STRIP_BYTES, MAX_BYTES * share - 3 * pixels * scale * scale));
         pen.dispose();
         return result;
     }

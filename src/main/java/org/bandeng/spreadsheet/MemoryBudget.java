@@ -9,6 +9,9 @@ import org.bandeng.spreadsheet.UnreadableSpreadsheetException.Reason;
  */
 public final class MemoryBudget {
 
+    /** Whoever decodes a picture or parses a document holds this lock, because the heap has room for only one of them. */
+    public static final Object DECODING = new Object();
+
     /** A third of the heap of {@code bin/start}. The rest is for the running program and for writing the rows. */
     private static final long MAX_BYTES = 80_000_000;
 

@@ -40,6 +40,11 @@ class MarkupTest {
     }
 
     @Test
+    void aFloodOfTagsIsNeutralisedWithoutParsing() {
+        assertThat(Markup.strip("<a href=x>".repeat(10_000))).isEqualTo("＜a href=x>".repeat(10_000));
+    }
+
+    @Test
     void scriptsImagesAndStylesAreRemoved() {
         assertThat(Markup.strip("灯<script>alert(1)</script>坏<img src=x onerror=alert(1)>了<style>p{}</style>"))
                 .isEqualTo("灯坏了");

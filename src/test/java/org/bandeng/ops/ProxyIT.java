@@ -7,6 +7,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bandeng.support.Clerk;
+import org.bandeng.support.Curl;
 import org.bandeng.support.Nginx;
 import org.bandeng.support.Staff;
 import org.bandeng.support.Tags;
@@ -102,6 +105,16 @@ class ProxyIT {
         assertThat(admin.fillIn(Jsoup.parse(preview.body()), "/inbox/households/import", "partial=true"))
                 .contains("flats=400");
         assertThat(nginx.console()).doesNotContain("client request body is buffered");
+    }
+
+    @Test
+    void anUploadPastTheLimitIsRefusedInWords() throws Exception {
+        Path large = Files.write(TestEnvironment.temporary().resolve("large.jpg"), new byte[23_000_000]);
+
+        Curl.Answer answer = new Curl(nginx.address()).visit("/r/t/link/words", "-k", "-F", "picture=@" + large);
+
+        assertThat(answer.status()).isEqualTo(413);
+        assertThat(answer.body()).contains("照片或者文件太大了");
     }
 
     @Test

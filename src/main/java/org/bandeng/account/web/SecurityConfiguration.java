@@ -18,6 +18,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.security.authentication.LockedException;
 import org.springframework.security.authorization.AuthorizationDecision;
+import org.springframework.security.config.web.server.SecurityWebFiltersOrder;
 import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.core.userdetails.ReactiveUserDetailsService;
 import org.springframework.security.crypto.factory.PasswordEncoderFactories;
@@ -46,10 +47,12 @@ import org.springframework.security.web.server.savedrequest.ServerRequestCache;
 import org.springframework.security.web.server.savedrequest.WebSessionServerRequestCache;
 import org.springframework.security.web.server.util.matcher.AndServerWebExchangeMatcher;
 import org.springframework.security.web.server.util.matcher.NegatedServerWebExchangeMatcher;
+import org.springframework.security.web.server.util.matcher.ServerWebExchangeMatcher;
 import org.springframework.security.web.server.util.matcher.ServerWebExchangeMatchers;
 import org.springframework.web.filter.reactive.ServerWebExchangeContextFilter;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
+import org.springframework.web.server.WebFilterChain;
 import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Mono;
 
@@ -67,6 +70,10 @@ class SecurityConfiguration {
      * authenticates by token. Resident pages use a secret form URL or a signed token in the form.
      */
     private static final String[] CSRF_EXEMPT_PATHS = {"/sandbox/**", "/r/**", "/open311/**"};
+
+    private static final ServerWebExchangeMatcher NEEDS_CSRF_TOKEN = new AndServerWebExchangeMatcher(
+            CsrfWebFilter.DEFAULT_CSRF_MATCHER,
+            new NegatedServerWebExchangeMatcher(ServerWebExchangeMatchers.pathMatchers(CSRF_EXEMPT_PATHS)));
 
     private static final String GUIDE = "/inbox/setup";
 
@@ -222,11 +229,18 @@ class SecurityConfiguration {
                         .logoutSuccessHandler(logoutSuccessHandler()))
                 .csrf(csrf -> csrf.csrfTokenRequestHandler(multipartCsrfHandler())
                         .accessDeniedHandler(csrfFailureHandler())
-                        .requireCsrfProtectionMatcher(new AndServerWebExchangeMatcher(
-                                CsrfWebFilter.DEFAULT_CSRF_MATCHER,
-                                new NegatedServerWebExchangeMatcher(
-                                        ServerWebExchangeMatchers.pathMatchers(CSRF_EXEMPT_PATHS)))))
+                        .requireCsrfProtectionMatcher(NEEDS_CSRF_TOKEN))
+                .addFilterBefore(SecurityConfiguration::readForm, SecurityWebFiltersOrder.CSRF)
                 .build();
+    }
+
+    /** The CSRF filter would meet a refused form twice, and Reactor would log the second time as an error of ours. */
+    private static Mono<Void> readForm(ServerWebExchange exchange, WebFilterChain chain) {
+        return NEEDS_CSRF_TOKEN
+                .matches(exchange)
+                .filter(ServerWebExchangeMatcher.MatchResult::isMatch)
+                .flatMap(match -> exchange.getFormData())
+                .then(Mono.defer(() -> chain.filter(exchange)));
     }
 
     /** Redirects to the login and saves the requested page for afterwards. Fragment requests are not saved. */

@@ -1,5 +1,6 @@
 package org.bandeng.account.web;
 
+import java.nio.ByteBuffer;
 import org.bandeng.data.ValidationException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.buffer.DataBuffer;
@@ -23,9 +24,14 @@ public final class Uploads {
      * maxBytes}.
      */
     public static Mono<byte[]> read(FilePart file, int maxBytes) {
-        return DataBufferUtils.join(file.content(), maxBytes)
-                .map(Uploads::bytes)
-                .defaultIfEmpty(new byte[0]);
+        // Joining the chunks would hold the file twice, so a first pass finds the size of the array.
+        return file.content()
+                .reduce(0, (size, chunk) -> size + release(chunk))
+                .filter(size -> size <= maxBytes)
+                .switchIfEmpty(
+                        Mono.error(() -> new DataBufferLimitException("The file exceeds " + maxBytes + " bytes")))
+                .flatMap(size -> file.content().reduce(ByteBuffer.allocate(size), Uploads::append))
+                .map(ByteBuffer::array);
     }
 
     /** Reads a picture; empty for null. Fails with {@link ValidationException} above {@code maxBytes}. */
@@ -35,10 +41,15 @@ public final class Uploads {
                 .onErrorResume(DataBufferLimitException.class, large -> ValidationException.error("no-picture"));
     }
 
-    private static byte[] bytes(DataBuffer buffer) {
-        byte[] bytes = new byte[buffer.readableByteCount()];
-        buffer.read(bytes);
-        DataBufferUtils.release(buffer);
-        return bytes;
+    private static ByteBuffer append(ByteBuffer whole, DataBuffer chunk) {
+        chunk.toByteBuffer(whole);
+        return whole.position(whole.position() + release(chunk));
+    }
+
+    /** Returns the size that the chunk had. */
+    private static int release(DataBuffer chunk) {
+        int size = chunk.readableByteCount();
+        DataBufferUtils.release(chunk);
+        return size;
     }
 }

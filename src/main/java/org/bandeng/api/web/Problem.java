@@ -78,6 +78,8 @@ record Problem(
                     case UNSUPPORTED_MEDIA_TYPE, NOT_ACCEPTABLE ->
                         "The API reads and writes application/json only. Check Content-Type and Accept.";
                     case CONTENT_TOO_LARGE -> "The body is too large.";
+                    case TOO_MANY_REQUESTS ->
+                        "The server is reading too many large bodies. Repeat the call in a minute.";
                     default -> "The call has failed. Repeat it later, with the same Idempotency-Key.";
                 };
         return new ApiException(status, status.name().toLowerCase(Locale.ROOT).replace('_', '-'), detail);

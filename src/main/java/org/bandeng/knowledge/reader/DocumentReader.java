@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.bandeng.chinese.MarkupSize;
 import org.bandeng.data.ValidationException;
 import org.bandeng.knowledge.reader.DocumentText.Warning;
+import org.bandeng.spreadsheet.MemoryBudget;
 import org.jsoup.Jsoup;
 
 /**
@@ -43,8 +44,10 @@ public final class DocumentReader {
     private DocumentReader() {}
 
     /** Reads an uploaded file. One is read at a time, to bound the memory. */
-    public static synchronized DocumentText read(String fileName, byte[] bytes) {
-        return readAnyFormat(fileName, bytes).withUnknownSignsNamed();
+    public static DocumentText read(String fileName, byte[] bytes) {
+        synchronized (MemoryBudget.DECODING) {
+            return readAnyFormat(fileName, bytes).withUnknownSignsNamed();
+        }
     }
 
     private static DocumentText readAnyFormat(String fileName, byte[] bytes) {
@@ -74,8 +77,10 @@ public final class DocumentReader {
     }
 
     /** Reads pasted text, which may be HTML or have cells copied from a spreadsheet. */
-    public static synchronized String read(String text) {
-        return Signs.shown(Signs.normalize(isHtml(text) ? readHtml(text) : PlainTextFile.of(text)));
+    public static String read(String text) {
+        synchronized (MemoryBudget.DECODING) {
+            return Signs.shown(Signs.normalize(isHtml(text) ? readHtml(text) : PlainTextFile.of(text)));
+        }
     }
 
     /** Takes text that was read before and that staff have checked. Its asterisks and bars are no markup. */

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.web.ChangedEvents;
 import org.bandeng.account.web.Uploads;
+import org.bandeng.chinese.Excerpt;
 import org.bandeng.sandbox.Fault;
 import org.bandeng.sandbox.Faults;
 import org.bandeng.sandbox.Phone;
@@ -62,6 +63,9 @@ class SimulatorController {
     /** WeChat's limit for voice messages. */
     private static final int MAX_VOICE_BYTES = 2 * 1024 * 1024;
 
+    /** A phone keeps its chat in memory. WeChat itself sends far shorter texts. */
+    private static final int MAX_TEXT_LENGTH = 10_000;
+
     /** An empty response that tells the page to reload the chat. */
     private static final ResponseEntity<Void> CHAT_CHANGED =
             ResponseEntity.noContent().header("HX-Trigger", "changed").build();
@@ -110,7 +114,7 @@ class SimulatorController {
     @PostMapping("/messages")
     ResponseEntity<Void> say(@CookieValue(COOKIE) String cookie, @ModelAttribute MessageForm said) {
         Phone phone = ensureFollowing(cookie);
-        String text = said.text() == null ? "" : said.text().strip();
+        String text = said.text() == null ? "" : Excerpt.start(said.text().strip(), MAX_TEXT_LENGTH);
         if (!text.isEmpty()) {
             Message message = Message.of(text, said);
             phone.renewQuota(message.interaction, Instant.now(clock));

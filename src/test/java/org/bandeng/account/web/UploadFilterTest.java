@@ -2,6 +2,7 @@ package org.bandeng.account.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,9 +16,14 @@ import reactor.core.publisher.Mono;
 
 class UploadFilterTest {
 
+    private static final String FILE_BEGINS =
+            "--x\r\nContent-Disposition: form-data; name=\"picture\"; filename=\"a.jpg\"\r\n\r\n";
+    private static final String FILE_ENDS = "\r\n--x--\r\n";
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            /r/valid | multipart/form-data | 200
+            /r/valid | multipart/form-data; boundary=x | 200
+            /r/valid | multipart/form-data | 400
             /r/guessed | multipart/form-data | 404
             /other/valid | multipart/form-data | 404
             /login | MULTIPART/Form-Data; boundary=x | 404
@@ -29,22 +35,25 @@ class UploadFilterTest {
     void anAnonymousUploadNeedsAPermission(String path, String type, int status) {
         assertThat(statusOf(MockServerHttpRequest.post(path)
                         .header("Content-Type", type)
-                        .build()))
+                        .body(FILE_BEGINS + "photo" + FILE_ENDS)))
                 .isEqualTo(status);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            21 | 21 | 200
+            21 | 20 | 200
             22 | 0 | 413
-            1 | 22 | 413
+            1 | 21 | 413
             """)
     void limitsBothDeclaredAndActualMegabytes(long declared, int sent, int status) {
         byte[] megabyte = new byte[1024 * 1024];
         MockServerHttpRequest upload = MockServerHttpRequest.post("/r/valid")
-                .header("Content-Type", "multipart/form-data")
+                .header("Content-Type", "multipart/form-data; boundary=x")
                 .contentLength(declared * megabyte.length)
-                .body(Flux.range(0, sent).map(each -> DefaultDataBufferFactory.sharedInstance.wrap(megabyte)));
+                .body(Flux.just(FILE_BEGINS.getBytes(StandardCharsets.UTF_8))
+                        .concatWith(Flux.range(0, sent).map(each -> megabyte))
+                        .concatWithValues(FILE_ENDS.getBytes(StandardCharsets.UTF_8))
+                        .map(DefaultDataBufferFactory.sharedInstance::wrap));
         assertThat(statusOf(upload)).isEqualTo(status);
     }
 
@@ -54,7 +63,7 @@ class UploadFilterTest {
             new UploadFilter(List.of(new ValidLink()))
                     .filter(exchange, passed -> {
                         passed.getResponse().setRawStatusCode(200);
-                        return passed.getRequest().getBody().then();
+                        return passed.getMultipartData().then();
                     })
                     .block();
             return exchange.getResponse().getStatusCode().value();

@@ -39,6 +39,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -277,6 +278,11 @@ public class Open311Controller {
                         Open311Exception.class,
                         refused ->
                                 Mono.just(Open311Response.error(refused.status, String.valueOf(refused.getMessage()))))
+                .onErrorResume(
+                        ResponseStatusException.class,
+                        unread -> Mono.just(Open311Response.error(
+                                HttpStatus.valueOf(unread.getStatusCode().value()),
+                                "the body could not be taken; send a shorter one, or try again in a minute")))
                 .onErrorResume(problem -> {
                     log.warn("A call of Open311 could not be answered", problem);
                     return Mono.just(

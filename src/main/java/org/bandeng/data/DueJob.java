@@ -12,7 +12,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  * methods share this interval, which determines the idle load.
  *
  * <p>Spring logs a failed run and runs the method again after the interval. It calls a reactive method only once and subscribes
- * again for each run, so the method must read the clock inside {@code defer}.
+ * again for each run, so the method must read the clock and the settings inside {@code defer}.
  */
 @Scheduled(fixedDelayString = "${bandeng.job-interval}", initialDelayString = "${bandeng.job-interval}")
 @Documented

@@ -14,7 +14,6 @@ import org.bandeng.notification.staff.GroupRobot;
 import org.bandeng.ticket.TicketVisibility;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Announces alerts in a chat group. A robot takes 20 messages a minute, so one message carries several alerts. */
@@ -36,23 +35,24 @@ class RobotAlertJob {
 
     @DueJob
     Mono<Void> announce() {
-        return !robot.isConfigured()
-                ? Mono.empty()
-                : Flux.defer(() -> queue.alerts(new QueueRepository.Reader(TicketVisibility.ALL, true)))
-                        .collectList()
-                        .flatMap(this::claim)
-                        .filter(due -> !due.isEmpty())
-                        .delayUntil(this::send)
-                        .flatMapIterable(due -> due)
-                        .concatMap(alert -> sql.execute(
-                                "update robot_alert set next_at = $2 where alert = $1",
-                                alert.id(),
-                                clock.instant().plus(alert.emergency() ? settings.repeat() : Duration.ofDays(1))))
-                        .then()
-                        .doOnError(problem -> log.warn(
-                                "The group robot did not take an alert, trying again in a minute: {}",
-                                problem.getMessage()))
-                        .onErrorComplete();
+        return Mono.defer(() -> robot.isConfigured() ? announceDue() : Mono.empty());
+    }
+
+    private Mono<Void> announceDue() {
+        return queue.alerts(new QueueRepository.Reader(TicketVisibility.ALL, true))
+                .collectList()
+                .flatMap(this::claim)
+                .filter(due -> !due.isEmpty())
+                .delayUntil(this::send)
+                .flatMapIterable(due -> due)
+                .concatMap(alert -> sql.execute(
+                        "update robot_alert set next_at = $2 where alert = $1",
+                        alert.id(),
+                        clock.instant().plus(alert.emergency() ? settings.repeat() : Duration.ofDays(1))))
+                .then()
+                .doOnError(problem -> log.warn(
+                        "The group robot did not take an alert, trying again in a minute: {}", problem.getMessage()))
+                .onErrorComplete();
     }
 
     /** Claims the due alerts so that only one instance sends each. If sending fails, the claim expires after a minute. */

@@ -16,6 +16,7 @@ import org.bandeng.chinese.Markup;
 import org.bandeng.crypto.Encryption;
 import org.bandeng.data.Settings;
 import org.bandeng.notification.staff.GroupRobot;
+import org.bandeng.notification.staff.RobotStatus;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.stereotype.Component;
@@ -40,15 +41,18 @@ class WebhookGroupRobot implements GroupRobot {
 
     private final RobotProperties configured;
     private final Settings settings;
+    private final RobotStatus status;
     private final WebClient http;
     private final Clock clock;
 
     /** A robot's response. Both robots report errors with HTTP status 200. */
     record Answer(int errcode, @Nullable String errmsg) {}
 
-    WebhookGroupRobot(RobotProperties configured, Settings settings, WebClient.Builder http, Clock clock) {
+    WebhookGroupRobot(
+            RobotProperties configured, Settings settings, RobotStatus status, WebClient.Builder http, Clock clock) {
         this.configured = configured;
         this.settings = settings;
+        this.status = status;
         this.http = http.build();
         this.clock = clock;
     }
@@ -60,12 +64,12 @@ class WebhookGroupRobot implements GroupRobot {
 
     @Override
     public Mono<Void> alert(String text) {
-        return Mono.defer(() -> post(current(), text));
+        return Mono.defer(() -> postNoting(current(), text));
     }
 
     @Override
     public Mono<Void> inform(String text) {
-        return Mono.defer(() -> post(current().withoutMentions(), text));
+        return Mono.defer(() -> postNoting(current().withoutMentions(), text));
     }
 
     @Override
@@ -76,6 +80,12 @@ class WebhookGroupRobot implements GroupRobot {
     /** An address in the environment comes with its own secret, never with one that was stored for another robot. */
     private RobotProperties current() {
         return configured.url().isEmpty() ? configured.at(settings.get(URL), settings.get(SECRET)) : configured;
+    }
+
+    private Mono<Void> postNoting(RobotProperties robot, String text) {
+        return post(robot, text)
+                .doOnSuccess(posted -> status.clear())
+                .doOnError(PostException.class, failure -> status.failed(failure.reason()));
     }
 
     private Mono<Void> post(RobotProperties robot, String text) {
@@ -90,10 +100,10 @@ class WebhookGroupRobot implements GroupRobot {
                         .bodyToMono(Answer.class))
                 .single()
                 .timeout(TIMEOUT)
-                .onErrorMap(failure -> new PostException("no robot answered: " + describe(failure), ""))
+                .onErrorMap(failure -> PostException.unanswered(describe(failure)))
                 .filter(answer -> answer.errcode != 0)
                 .map(answer -> answer.errcode + " " + Objects.requireNonNullElse(answer.errmsg, ""))
-                .flatMap(answer -> Mono.error(new PostException("the robot answered " + answer, answer)));
+                .flatMap(answer -> Mono.error(PostException.refused(answer)));
     }
 
     /** Leaves out the failure's own message, which may quote the address. */

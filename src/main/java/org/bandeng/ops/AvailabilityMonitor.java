@@ -9,6 +9,7 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.ops.backup.LastBackup;
 import org.bandeng.wechat.AccountRefusal;
 import org.bandeng.wechat.ApiCircuitBreaker;
+import org.bandeng.wechat.SendFailures;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
@@ -41,6 +42,7 @@ class AvailabilityMonitor implements SmartLifecycle {
             @Qualifier("messages") HealthIndicator messages,
             ApiCircuitBreaker circuitBreaker,
             AccountRefusal refusal,
+            SendFailures sendFailures,
             DiskMonitor disk,
             LastBackup lastBackup,
             FaultAnnouncer announcer,
@@ -62,6 +64,8 @@ class AvailabilityMonitor implements SmartLifecycle {
                         meters),
                 Mono.defer(() -> Mono.justOrEmpty(refusal.error()))
                         .flatMap(error -> announcer.observe(Fault.WECHAT, !error.isEmpty(), error)),
+                Mono.defer(() -> Mono.justOrEmpty(sendFailures.outage()))
+                        .flatMap(error -> announcer.observe(Fault.WECHAT_OUTAGE, !error.isEmpty(), error)),
                 Mono.fromSupplier(disk::measureNow)
                         .subscribeOn(Schedulers.boundedElastic())
                         .flatMap(space -> announcer.observe(

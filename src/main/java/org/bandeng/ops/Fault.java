@@ -9,6 +9,8 @@ enum Fault {
     /** The database answers, but messages keep failing. Its own disk may be full. */
     MESSAGES(true),
     WECHAT(true),
+    /** WeChat refuses nothing, but it is down or cannot be reached. */
+    WECHAT_OUTAGE(true),
     DISK(false),
     BACKUP(false);
 
@@ -25,6 +27,6 @@ enum Fault {
 
     /** Returns its name in message keys and file names. */
     String id() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -3,6 +3,7 @@ package org.bandeng.setup;
 import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.notification.staff.GroupRobot;
+import org.bandeng.notification.staff.RobotStatus;
 import org.bandeng.ops.backup.LastBackup;
 import org.springframework.stereotype.Component;
 
@@ -13,9 +14,15 @@ public class OperationSteps {
 
     private final LastBackup lastBackup;
     private final GroupRobot robot;
+    private final RobotStatus robotStatus;
 
     public List<Step> check() {
-        return List.of(backup(), Step.of("robot", robot.isConfigured(), "", "/inbox/setup/robot"));
+        return List.of(backup(), robot());
+    }
+
+    private Step robot() {
+        Step step = Step.of("robot", robot.isConfigured(), robotStatus.failure(), "/inbox/setup/robot");
+        return step.done() && !step.found().isEmpty() ? step.blockedBy("failing") : step;
     }
 
     public Step backup() {

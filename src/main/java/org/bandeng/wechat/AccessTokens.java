@@ -85,7 +85,8 @@ class AccessTokens {
     /** Renews a token that is about to expire, so that no caller has to wait. */
     @Scheduled(fixedDelay = 60_000, initialDelay = 60_000)
     Mono<Void> renewAhead() {
-        return cachedToken()
+        // The key names the account, which the guide can change.
+        return Mono.defer(this::cachedToken)
                 .filter(token -> token.until.isBefore(Instant.now(clock).plus(RENEW_BEFORE_END)))
                 .flatMap(ending -> fetchOnce(ending.token))
                 .then();

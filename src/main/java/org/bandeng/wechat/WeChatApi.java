@@ -29,10 +29,11 @@ public class WeChatApi {
     private final AccessTokens tokens;
     private final WeChatHttp http;
     private final ApiCircuitBreaker circuitBreaker;
+    private final SendFailures sendFailures;
     private final MeterRegistry meters;
 
     Mono<Void> send(OpenId to, ServiceMessage message, boolean aiMade, boolean urgent) {
-        return post(CUSTOM_SEND, "", urgent, message.bodyFor(to, aiMade)).then();
+        return postMessage(CUSTOM_SEND, "", urgent, message.bodyFor(to, aiMade)).then();
     }
 
     /** Shows "对方正在输入…"; the resident must have written within 30 s ("客服输入状态", WeChat docs). */
@@ -43,13 +44,13 @@ public class WeChatApi {
 
     /** Sends a template message and returns WeChat's message id. */
     Mono<String> sendTemplate(TemplateMessage message, String clientMsgId, boolean urgent) {
-        return post(TEMPLATE_SEND, message.templateId(), urgent, message.templateBody(clientMsgId))
+        return postMessage(TEMPLATE_SEND, message.templateId(), urgent, message.templateBody(clientMsgId))
                 .map(WeChatApi::msgId);
     }
 
     /** Sends a subscription message and returns WeChat's message id, or an empty string if there is none. */
     Mono<String> sendSubscribe(TemplateMessage message, boolean urgent) {
-        return post(SUBSCRIBE_SEND, message.templateId(), urgent, message.subscribeBody())
+        return postMessage(SUBSCRIBE_SEND, message.templateId(), urgent, message.subscribeBody())
                 .map(WeChatApi::msgId);
     }
 
@@ -167,11 +168,12 @@ public class WeChatApi {
     }
 
     private Mono<JsonNode> post(String path, Map<String, Object> body) {
-        return post(path, "", false, body);
+        return call(path, token -> http.post(path, token, body));
     }
 
-    private Mono<JsonNode> post(String path, String part, boolean urgent, Map<String, Object> body) {
-        return circuitBreaker.execute(path, part, urgent, withToken(token -> http.post(path, token, body)));
+    private Mono<JsonNode> postMessage(String path, String part, boolean urgent, Map<String, Object> body) {
+        return circuitBreaker.execute(
+                path, part, urgent, sendFailures.watch(withToken(token -> http.post(path, token, body))));
     }
 
     private <T> Mono<T> call(String path, Function<String, Mono<T>> call) {

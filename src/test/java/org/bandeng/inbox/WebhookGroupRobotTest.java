@@ -9,12 +9,14 @@ import static com.github.tomakehurst.wiremock.client.WireMock.urlEqualTo;
 import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.wireMockConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
 
 import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.junit5.WireMockExtension;
 import java.util.HashMap;
 import java.util.Map;
 import org.bandeng.notification.staff.GroupRobot;
+import org.bandeng.notification.staff.RobotStatus;
 import org.bandeng.support.TestTime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -121,6 +123,7 @@ class WebhookGroupRobotTest {
         changes.forEach((name, value) -> settings.put("robot." + name, value));
         RobotProperties properties =
                 new Binder(new MapConfigurationPropertySource(settings)).bindOrCreate("robot", RobotProperties.class);
-        return new WebhookGroupRobot(properties, name -> "", WebClient.builder(), TestTime.CLOCK);
+        return new WebhookGroupRobot(
+                properties, name -> "", mock(RobotStatus.class), WebClient.builder(), TestTime.CLOCK);
     }
 }

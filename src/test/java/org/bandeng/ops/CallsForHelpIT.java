@@ -3,6 +3,7 @@ package org.bandeng.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -15,8 +16,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.OpenId;
+import org.bandeng.community.settings.StoredSettings;
 import org.bandeng.notification.OutboxRelay;
 import org.bandeng.notification.staff.GroupRobot;
+import org.bandeng.notification.staff.RobotStatus;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.FakeWeChat;
 import org.bandeng.support.PreparedData;
@@ -25,6 +28,7 @@ import org.bandeng.support.StoreProcess;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
+import org.bandeng.support.TestResident;
 import org.bandeng.wechat.AccountRefusal;
 import org.bandeng.wechat.ApiCircuitBreaker;
 import org.jsoup.Jsoup;
@@ -52,7 +56,11 @@ class CallsForHelpIT {
     @BeforeAll
     static void start() throws Exception {
         program = TestProgram.start(
-                DATA, TestEnvironment.arguments(TestProgram.REAL_TIMEOUTS, "--bandeng.robot.fault-delay=0s"));
+                DATA,
+                TestEnvironment.arguments(
+                        TestProgram.REAL_TIMEOUTS,
+                        "--bandeng.robot.fault-delay=0s",
+                        "--bandeng.wechat.compatible=true"));
         admin = new Clerk(program);
         admin.logIn("admin", Staff.PASSWORD);
     }
@@ -94,7 +102,48 @@ class CallsForHelpIT {
         assertThat(program.bean(AccountRefusal.class).error().orElseThrow()).contains("40164");
         push();
 
-        awaitOnce("40164", "微信恢复了");
+        awaitOnce("40164", "微信恢复了，消息又能送出去了");
+    }
+
+    @Test
+    void aRobotConnectedAfterTheStartAnnouncesAnEmergency() {
+        TestResident.of(program).says("3号楼2单元着火了");
+
+        awaitOnce("急事还没有人接单");
+    }
+
+    @Test
+    void aRobotThatStopsWorkingIsShownUntilAMessageArrives() throws Exception {
+        WECHAT.answers(GROUP, 93000, "invalid webhook url");
+        program.bean(GroupRobot.class).alert("有急事").onErrorComplete().block();
+
+        assertThat(page("/inbox/setup").select("#step-robot.setup-todo").text()).contains("93000");
+        assertThat(page(PAGE).text()).contains("93000").doesNotContain("接上了");
+        assertThat(page("/inbox").select("#robot-failing").text()).contains("93000");
+        await("the failure outlasts a restart").until(() -> new RobotStatus(program.bean(StoredSettings.class))
+                .failure()
+                .contains("93000"));
+
+        WECHAT.answers(GROUP, 0, "ok");
+        admin.fillIn(page(PAGE), PAGE + "/test");
+
+        assertThat(page("/inbox/setup").select("#step-robot.setup-done")).hasSize(1);
+        assertThat(page("/inbox").select("#robot-failing")).isEmpty();
+    }
+
+    @Test
+    void anOutageOfWeChatLastsUntilItAnswersAMessage() throws Exception {
+        WECHAT.answersSending(WireMock.serviceUnavailable());
+        push();
+        push();
+        awaitOnce("连不上（HTTP 503）");
+        assertThat(page("/inbox").select("#wechat-outage").text()).contains("HTTP 503");
+
+        WECHAT.answersSending(0, "ok");
+        push();
+
+        awaitOnce("连不上（HTTP 503）", "又连得上了");
+        assertThat(page("/inbox").select("#wechat-outage")).isEmpty();
     }
 
     @Test

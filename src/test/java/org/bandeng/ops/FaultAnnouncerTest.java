@@ -96,9 +96,7 @@ class FaultAnnouncerTest {
 
         @Override
         public Mono<Void> inform(String text) {
-            return refuses
-                    ? Mono.error(new PostException("refused", "45009"))
-                    : Mono.fromRunnable(() -> heard.add(text));
+            return refuses ? Mono.error(PostException.refused("45009")) : Mono.fromRunnable(() -> heard.add(text));
         }
 
         @Override

@@ -31,16 +31,31 @@ public interface GroupRobot {
     /** Says that a text did not reach the group. Its message never contains the robot's address, which holds the key. */
     final class PostException extends RuntimeException {
 
-        private final String answer;
+        private final boolean answered;
+        private final String reason;
 
-        public PostException(String message, String answer) {
-            super(message);
-            this.answer = answer;
+        private PostException(boolean answered, String reason) {
+            super((answered ? "the robot answered " : "no robot answered: ") + reason);
+            this.answered = answered;
+            this.reason = reason;
+        }
+
+        public static PostException refused(String answer) {
+            return new PostException(true, answer);
+        }
+
+        public static PostException unanswered(String cause) {
+            return new PostException(false, cause);
+        }
+
+        /** Returns the robot's answer, or else the HTTP status or the kind of network error. */
+        public String reason() {
+            return reason;
         }
 
         /** Returns the robot's error code and text, or an empty string if no robot answered. */
         public String answer() {
-            return answer;
+            return answered ? reason : "";
         }
     }
 }

@@ -7,6 +7,7 @@ import org.bandeng.account.AuditLog;
 import org.bandeng.community.settings.StoredSettings;
 import org.bandeng.data.ValidationException;
 import org.bandeng.notification.staff.GroupRobot;
+import org.bandeng.notification.staff.RobotStatus;
 import org.bandeng.ui.Form;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
@@ -26,12 +27,14 @@ class RobotSetupController {
     static final String PAGE = "/inbox/setup/robot";
 
     private final GroupRobot robot;
+    private final RobotStatus status;
     private final StoredSettings settings;
     private final MessageSource texts;
 
     @GetMapping
     String page(Model model) {
         model.addAttribute("connected", robot.isConfigured())
+                .addAttribute("lastFailure", status.failure())
                 .addAttribute("fixed", settings.isFromEnvironment(GroupRobot.URL));
         return "setup/robot";
     }
@@ -47,6 +50,7 @@ class RobotSetupController {
         }
         return robot.alertAt(url, secret, testText())
                 .then(Mono.defer(() -> settings.save(Map.of(GroupRobot.URL, url, GroupRobot.SECRET, secret))))
+                .doOnSuccess(saved -> status.clear())
                 .thenReturn("redirect:" + PAGE + "?said=robot-sent")
                 .onErrorResume(GroupRobot.PostException.class, failure -> refuse(failure, exchange, model));
     }
@@ -62,6 +66,7 @@ class RobotSetupController {
     Mono<String> disconnect() {
         ValidationException.require(!settings.isFromEnvironment(GroupRobot.URL), "from-environment", "");
         return settings.save(Map.of(GroupRobot.URL, "", GroupRobot.SECRET, ""))
+                .doOnSuccess(saved -> status.clear())
                 .thenReturn("redirect:" + PAGE + "?said=robot-ended");
     }
 

@@ -12,8 +12,11 @@ import org.bandeng.data.StoreTimeouts;
 import org.bandeng.notification.AccountChannels;
 import org.bandeng.notification.DeliveryAttemptRepository;
 import org.bandeng.notification.NotificationService;
+import org.bandeng.notification.staff.GroupRobot;
+import org.bandeng.notification.staff.RobotStatus;
 import org.bandeng.notification.staff.StaffChannel;
 import org.bandeng.wechat.ApiCircuitBreaker;
+import org.bandeng.wechat.SendFailures;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ModelAttribute;
@@ -33,6 +36,9 @@ class DeliveryWarningAdvice {
     private static final Duration SHOWN_FOR = Duration.ofDays(1);
 
     private final ApiCircuitBreaker circuitBreaker;
+    private final SendFailures sendFailures;
+    private final GroupRobot robot;
+    private final RobotStatus robotStatus;
     private final DeliveryAttemptRepository attempts;
     private final AccountChannels account;
     private final StaffChannel weCom;
@@ -81,6 +87,18 @@ class DeliveryWarningAdvice {
                 ? attempts.lastRefusalOfWeCom(clock.instant().minus(SHOWN_FOR))
                         .flatMap(problem -> Refusal.in("wecom", problem))
                 : Mono.empty();
+    }
+
+    /** Returns the error while WeChat is out of service, or else an empty string. */
+    @ModelAttribute("weChatOutage")
+    String weChatOutage() {
+        return sendFailures.outage().orElse("");
+    }
+
+    /** Returns why the last message did not reach the staff's group, or else an empty string. */
+    @ModelAttribute("robotFailure")
+    String robotFailure() {
+        return robot.isConfigured() ? robotStatus.failure() : "";
     }
 
     /** Returns whether nobody in the office is sure to get an alert on their phone. */

@@ -165,6 +165,8 @@ poll-counted-multiple: |-
   {list}
 # 理由里有姓名、电话或者门牌号的时候，填在上面的 {list} 里。
 poll-reason-private: 您加的话可能让人认出是哪一家，就不公开了，只给召集人看。
+# 不记名投票的理由，也填在 {list} 里。
+poll-reason-later: 这是不记名投票，理由要等截止以后才给大家看。
 poll-abstained: “{title}”，记下了，您哪一项都没有赞成。截止前想改，回复“改票”。
 poll-closed: |-
   “{title}”已经截止了，这一票没有算进去。

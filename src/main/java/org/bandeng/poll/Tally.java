@@ -1,11 +1,8 @@
 package org.bandeng.poll;
 
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bandeng.chinese.NaturalOrder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The count of a poll. Anybody can repeat it from the published ballots. Pure.
@@ -53,19 +50,31 @@ public record Tally(Poll poll, List<Ballot> ballots) {
         return poll.multiple() ? passed().size() == poll.options().size() : passed().contains(1);
     }
 
-    /** Whether the counts may be shown. Those of a binding poll would sway the remaining voters. */
+    /**
+     * Whether the counts may be shown. Those of a binding poll would sway the remaining voters. Those of a secret poll would rise
+     * by one just after somebody was seen to vote.
+     */
     public boolean published() {
-        return poll.closed() || !poll.binding();
+        return poll.closed() || (!poll.binding() && poll.named());
     }
-    /** The tally of each building of a survey. */
-    public Map<String, Tally> byBuilding() {
-        return ballots.stream()
-                .filter(ballot -> !poll.named() && !ballot.origin.isEmpty())
-                .collect(Collectors.groupingBy(
-                        Ballot::origin,
-                        () -> new TreeMap<>(NaturalOrder::compare),
-                        Collectors.collectingAndThen(Collectors.toList(), some -> new Tally(poll, some))));
+
+    /** Returns the ballots whose counts may be shown; null if there are none. Raised hands are no secret. */
+    public @Nullable Tally shown() {
+        if (published()) {
+            return this;
+        }
+        List<Ballot> hands =
+                ballots.stream().filter(ballot -> ballot.source == Source.HAND).toList();
+        return poll.binding() || hands.isEmpty() ? null : new Tally(poll, hands);
     }
+
+    /** Returns the rows of a closed survey's table by building. */
+    public List<BuildingRow> byBuilding() {
+        boolean listed =
+                poll.closed() && !poll.named() && ballots.stream().anyMatch(ballot -> !ballot.origin.isEmpty());
+        return listed ? BuildingRow.pooled(this) : List.of();
+    }
+
     /** Each option with its votes. */
     public List<String> lines() {
         return options()

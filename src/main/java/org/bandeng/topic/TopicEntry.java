@@ -50,6 +50,11 @@ public record TopicEntry(
         return isOwnStatement() && consent == Consent.ASKED;
     }
 
+    /** Returns whether it came with a vote, and names the option. Its time would tell whose vote that was. */
+    public boolean isVoteReason() {
+        return (kind == Kind.FOR || kind == Kind.AGAINST || kind == Kind.COMMENT) && !author.isEmpty();
+    }
+
     /** Anonymous demands and the bot's notes about a party's answers are statements too. */
     private boolean isOwnStatement() {
         return kind == Kind.STATEMENT && residentId != null && !author.isEmpty();

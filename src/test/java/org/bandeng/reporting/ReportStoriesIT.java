@@ -13,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -39,6 +40,29 @@ class ReportStoriesIT extends FigureStories {
     private static final String WEEK = "/inbox/figures/week";
 
     @Test
+    void aSecretPollShowsOnlyItsTurnoutUntilItCloses() throws Exception {
+        List<TestResident> voters = Stream.of(2, 2, 2, 2, 2, 3, 3, 3, 10, 10)
+                .map(building -> livingAt(building + "号楼1单元101"))
+                .toList();
+        String topic = sends(TOPICS, "", "title=快递柜放哪里");
+        sends(topic, "/poll", "options=南门\n北门车棚", "audience=RESIDENTS");
+        voters.forEach(voter -> hears(voter, "快递柜"));
+        assertThat(voters.get(0).says("2，因为离家近")).contains("截止以后");
+        voters.stream().skip(1).forEach(voter -> voter.says("1"));
+
+        for (String path : List.of(topic, topic + "/minutes", topic.replace("/inbox", "/r"))) {
+            assertThat(page(path).text()).contains("收到 10 票").doesNotContain("9 票", "1 票", "离家近");
+            assertThat(page(path).select(".by-building, progress[max=10]")).isEmpty();
+        }
+
+        sends(topic, "/poll/count", "close=true");
+        assertThat(page(topic).text()).contains("9 票", "离家近");
+        assertThat(page(topic).select(".by-building tr").eachText())
+                .containsExactly("楼栋 南门 北门车棚 票数", "幸福里2号楼 4 1 5", "幸福里3号楼、幸福里10号楼 5 0 5");
+        assertThat(page(topic).select(".by-building progress")).hasSize(4);
+    }
+
+    @Test
     void theTopicPageShowsThePresentStageFirst() throws Exception {
         TestResident second = livingAt("2号楼1单元101");
         TestResident tenth = livingAt("10号楼1单元101");
@@ -52,9 +76,6 @@ class ReportStoriesIT extends FigureStories {
         tenth.says("1");
         second.says("2");
         assertPresent(topic, "投票", "poll");
-        assertThat(page(topic).select(".by-building tr").eachText())
-                .containsExactly("楼栋 南门 北门车棚 票数", "幸福里2号楼 0 1 1", "幸福里10号楼 1 0 1");
-        assertThat(page(topic).select(".by-building progress")).hasSize(4);
 
         sends(topic, "/poll/count", "close=true");
         assertPresent(topic, "决定", "decision");

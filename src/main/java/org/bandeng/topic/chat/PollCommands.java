@@ -182,11 +182,13 @@ class PollCommands implements ChatFeature {
         return topicService
                 .comment(topic.id(), resident.id(), kind, open ? chosen : "", reason)
                 .map(entry -> open
-                        ? reply.with("note", reason)
-                        : reply.with(
-                                "list",
-                                texts.render(Notice.of("poll-reason-private")).text()))
+                        ? reply.with("note", reason).with("list", poll.named() ? "" : text("poll-reason-later"))
+                        : reply.with("list", text("poll-reason-private")))
                 .defaultIfEmpty(reply);
+    }
+
+    private String text(String notice) {
+        return texts.render(Notice.of(notice)).text();
     }
 
     /** Takes a reason that follows the vote as a message of its own. The voter can take it back. */

@@ -44,7 +44,17 @@ record TopicView(
     public List<TopicEntry> entries(String kinds) {
         return allEntries.stream()
                 .filter(entry -> List.of(kinds.split(" ")).contains(entry.kind().name()))
+                .filter(entry -> !revealsSecretVote(entry))
                 .toList();
+    }
+
+    /** A reason that appears just after somebody has written would show their vote, so it waits until the poll closes. */
+    private boolean revealsSecretVote(TopicEntry entry) {
+        Poll poll = openPoll();
+        return entry.isVoteReason()
+                && poll != null
+                && !poll.named()
+                && poll.options().stream().anyMatch(entry.author()::contains);
     }
 
     public List<Participant> participants(String roles) {

@@ -24,6 +24,9 @@ public record Notice(
         boolean confidential,
         @Nullable Instant expiresAt) {
 
+    /** The fact that is put before the text unless the text has it, as an office's own wording may not. */
+    public static final String LEAD = "lead";
+
     public static Notice of(String name) {
         return new Notice(name, Map.of(), null, 1, false, null);
     }

@@ -25,7 +25,9 @@ public interface NoticeSource {
                                             i -> (i + 1) + ". " + options.get(i).caption())
                                     .toList());
         }
-        return new Notification(complete, notices().renderFilledLines(complete.name(), complete.facts()));
+        String text = notices().renderFilledLines(complete.name(), complete.facts());
+        String lead = complete.facts().getOrDefault(Notice.LEAD, "");
+        return new Notification(complete, text.contains(lead) ? text : lead + "\n" + text);
     }
 
     private List<ChatQuestion.Option> options(ChatQuestion question) {

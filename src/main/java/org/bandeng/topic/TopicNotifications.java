@@ -85,7 +85,8 @@ public class TopicNotifications {
                         .with("time", former.equals(topic.meetingAt()) ? "" : format(former))
                         .with("place", before.venue().equals(topic.venue()) ? "" : before.venue()));
         return notice(topic.closed() ? "negotiation-meeting" : "topic-meeting", topic)
-                .with("text", changes);
+                .with("text", changes)
+                .with(Notice.LEAD, changes);
     }
 
     /** The notice that asks a poll's question. */

@@ -305,7 +305,10 @@ public final class PassageIndex {
         List<Passage> document = documents.getOrDefault(found.get(0).passage().source(), List.of());
         List<Passage> quoted = found.stream().map(Scored::passage).toList();
         return new Amendments(document, terms.about(found.get(0).indexed)::hasFactOrChange)
-                .quote(terms.asksForAllItems() ? ListItems.withSiblings(quoted, document) : quoted);
+                .quote(
+                        terms.asksForAllItems()
+                                ? ListItems.withSiblings(new ListTable(document, terms).withOtherRows(quoted), document)
+                                : quoted);
     }
 
     private static long sources(List<Scored> found) {

@@ -3,6 +3,7 @@ package org.bandeng.knowledge.document;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.bandeng.knowledge.reader.DocumentReader;
 import org.bandeng.nlu.passage.Passage;
@@ -103,6 +104,43 @@ class QuotedListsTest {
         assertThat(answer("提交材料：" + String.join("", items), "居住证要什么材料")).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "序号→材料名称→份数⏎1→居住证申请表→1⏎2→身份证→1⏎3→租赁合同→1⏎4→一寸照片→2",
+                "序号→材料→要求⏎1→居住证申请表→原件⏎2→身份证→复印件⏎3→租赁合同→签字⏎4→一寸照片→白底",
+                "序号→材料⏎1→居住证申请表⏎2→身份证⏎3→租赁合同⏎4→一寸照片",
+                "序号→材料名称⏎1→居住证申请表⏎2→身份证⏎3→租赁合同⏎4→一寸照片",
+                "一、所需材料⏎名称→材料形式→备注⏎居住证申请表→原件→窗口领取⏎身份证→复印件→⏎租赁合同→纸质→⏎一寸照片→纸质→⏎二、地点⏎老年卡窗口旁边。"
+            })
+    void aTableOfPapersIsQuotedWhole(String table) {
+        assertThat(answer(table, "居住证要什么材料"))
+                .contains("申请表", "身份证", "租赁合同", "一寸照片")
+                .doesNotContain("老年卡");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "事项→材料名称→份数⏎居住证→申请表→1⏎居住证→身份证→1⏎居住证→租赁合同→1⏎居住证→一寸照片→2⏎老年卡→户口簿→1",
+                "事项→所需材料⏎居住证→申请表⏎→身份证⏎→租赁合同⏎→一寸照片⏎老年卡→户口簿",
+                "事项→办理时限→所需材料⏎居住证申领→15天→申请表、身份证、租赁合同、一寸照片⏎老年卡→当天→户口簿"
+            })
+    void aTableOfServicesGivesAllPapersOfOne(String table) {
+        assertThat(answer("办事指南", table, "居住证要什么材料"))
+                .contains("申请表", "身份证", "租赁合同", "一寸照片")
+                .doesNotContain("老年卡");
+    }
+
+    @Test
+    void aTableThatIsTooLongIsNotQuoted() {
+        String rows = IntStream.rangeClosed(2, 30)
+                .mapToObj(number -> number + "→第" + number + "份证明→窗口核对以后当场退还，请勿折叠⏎")
+                .collect(Collectors.joining());
+
+        assertThat(answer("序号→材料名称→备注⏎1→身份证→原件⏎" + rows, "居住证要什么材料")).isEmpty();
+    }
+
     @Test
     void aFigureWithAnUnreadableSignIsNotQuoted() {
         assertThat(answer("地下车位每月2\ue00060元。", "地下车位多少钱")).isEmpty();
@@ -111,8 +149,12 @@ class QuotedListsTest {
     }
 
     private static String answer(String document, String question) {
+        return answer("居住证办理指南", document, question);
+    }
+
+    private static String answer(String title, String document, String question) {
         String text = DocumentReader.read(document.replace('⏎', '\n').replace('→', '\t'));
-        return new PassageIndex(Passages.of("居住证办理指南", text))
+        return new PassageIndex(Passages.of(title, text))
                 .find(question)
                 .map(Passage::quotation)
                 .orElse("");

@@ -40,7 +40,7 @@ class Reassignments {
         return switch (ticketCommand.action()) {
             case DISPATCH ->
                 Mono.just(ticketCommand.withAssignment(
-                        assignmentPolicy.manual(ticket, ticketCommand.level(), ticketCommand.assignee())));
+                        assignmentPolicy.dispatched(ticket, ticketCommand.level(), ticketCommand.assignee())));
             case DECLINE -> nextInLine(ticket, ticketCommand, assignmentPolicy);
             case ESCALATE ->
                 Mono.justOrEmpty(
@@ -81,18 +81,18 @@ class Reassignments {
                         .filter(each -> higher)
                         .flatMap(each -> assignmentPolicy.above(each, declined))
                         .orElseGet(() -> assignmentPolicy.redispatch(ticket, declined)))
-                .flatMap(next -> higher ? withResolver(ticket, next) : Mono.just(next));
+                .flatMap(next -> higher ? withResolver(ticket, next, assignmentPolicy) : Mono.just(next));
     }
 
     /** The first time that a repair has not held, the higher office oversees it, and whoever made it looks again. */
-    private Mono<Assignment> withResolver(Ticket ticket, Assignment next) {
+    private Mono<Assignment> withResolver(Ticket ticket, Assignment next, AssignmentPolicy policy) {
         return Mono.justOrEmpty(ticket.assignee())
                 .filter(any ->
                         ticket.outcome() == Resolution.FIXED && ticket.level() == Level.COMPOUND && !ticket.urgent())
                 .filterWhen(any -> tickets.history(ticket)
                         .all(event -> event.action() != TicketAction.REOPEN || event.cause() == ChangeReason.UNDONE))
                 .filterWhen(colleagues::isAvailable)
-                .map(next::withAssignee)
+                .map(resolver -> policy.returned(ticket, next))
                 .defaultIfEmpty(next);
     }
 

@@ -270,6 +270,34 @@ public record AssignmentPolicy(
                         now);
     }
 
+    /** Returns a dispatcher's assignment. A ticket that they give to somebody of another office goes to that office, and keeps its deadline. */
+    public Assignment dispatched(Ticket ticket, @Nullable Level level, @Nullable StaffId assignee) {
+        Assignment chosen = manual(ticket, level, assignee);
+        RoutingCriteria criteria = RoutingCriteria.of(ticket);
+        return Optional.ofNullable(assignee)
+                .filter(any -> chosen.level() == ticket.level())
+                .flatMap(person -> rules().otherLevelOf(person, ticket.level(), criteria))
+                .map(own -> new Assignment(
+                        own,
+                        rules().office(own, criteria),
+                        assignee,
+                        chosen.remindAt(),
+                        chosen.dueAt(),
+                        chosen.limitAt()))
+                .orElse(chosen);
+    }
+
+    /** Returns a reopened ticket to its resolver under a higher office. The failed repair gets no more time than the first one had. */
+    public Assignment returned(Ticket ticket, Assignment overseeing) {
+        RoutingCriteria criteria = RoutingCriteria.of(ticket);
+        return deadlinesFor(criteria)
+                .assigned(
+                        overseeing.withAssignee(ticket.assignee()),
+                        rules().limits(ticket.level(), criteria),
+                        criteria.countsElapsedTime(),
+                        now);
+    }
+
     /** Restarts the deadlines of an overdue ticket at the highest level, or of one whose priority has changed. */
     public Assignment restartDeadlines(Ticket ticket) {
         return deadlinesFor(RoutingCriteria.of(ticket))

@@ -37,6 +37,19 @@ record Responsibilities(
                 .flatMap(title -> roles.holdersAt(title, reach, place(criteria), directory));
     }
 
+    /** Returns the level for which a person works, if their titles tell one and they are not asked at the present level anyway. */
+    Optional<Level> otherLevelOf(StaffId person, Level present, RoutingCriteria criteria) {
+        TradePolicy trades = TradePolicy.anywhere(routing(), roles);
+        Set<Level> levels = roles.of(person).stream()
+                .flatMap(role -> trades.levelOf(role.role()).stream())
+                .collect(Collectors.toSet());
+        return levels.size() != 1
+                        || levels.contains(present)
+                        || peopleAt(present, criteria).anyMatch(person::equals)
+                ? Optional.empty()
+                : levels.stream().findFirst().filter(routing().levels()::containsKey);
+    }
+
     Reach reach(Level level, RoutingCriteria criteria) {
         if (EnquiryRoutes.appliesTo(criteria) && place(criteria) == null) {
             return Reach.ANYWHERE;

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,6 +38,8 @@ record TradePolicy(Routing routing, RoleAssignments roles, Predicate<String> hel
     private static final List<Trade> ORGANIZERS = List.of(STEWARD, MANAGER, GRID_WORKER, SOCIAL_WORKER);
 
     private static final List<Trade> RESPONDERS = List.of(REPAIRER, ELECTRICIAN, PLUMBER, GUARD, FIRE_WARDEN, MANAGER);
+
+    private static final Set<Trade> OF_COMMUNITY = Set.of(GRID_WORKER, SOCIAL_WORKER, Trade.MEDIATOR);
 
     /** A report to the community may be about the property company or its customers, so its people get only kinds that name its manager. */
     private static final Pattern OF_PROPERTY_COMPANY = Pattern.compile("物业|物管|管家|客服|装修|装管");
@@ -105,6 +108,18 @@ record TradePolicy(Routing routing, RoleAssignments roles, Predicate<String> hel
 
     private List<List<String>> substitutes(List<List<String>> named) {
         return named.isEmpty() ? titlesOf(ORGANIZERS) : named;
+    }
+
+    /** Returns the level of the office that has a title, the property company or the community; empty if it may be either's, as an inspector's is. */
+    Optional<Level> levelOf(String title) {
+        Set<Trade> trades = Trade.of(title);
+        if (title.equals(routing.settingsOf(Level.COMMUNITY).role())
+                || trades.stream().anyMatch(OF_COMMUNITY::contains)) {
+            return Optional.of(Level.COMMUNITY);
+        }
+        boolean ofCompany = title.equals(routing.settingsOf(Level.COMPOUND).role())
+                || (!title.contains("社区") && trades.stream().anyMatch(trade -> trade != Trade.INSPECTOR));
+        return ofCompany ? Optional.of(Level.COMPOUND) : Optional.empty();
     }
 
     /** Returns who answers a question to the property office. */

@@ -43,9 +43,14 @@ public record OpenId(String value) {
         return new OpenId(INSIDER + id);
     }
 
+    /** Returns whether this is a placeholder for a colleague or a system that has reported in its own name. */
+    public boolean isInsider() {
+        return value.startsWith(INSIDER);
+    }
+
     /** Returns whether staff must ring this reporter with a result. Nobody rings an office or a colleague. */
     public boolean isToldByPhone() {
-        return isCaller() && !isOffice() && !value.startsWith(INSIDER);
+        return isCaller() && !isOffice() && !isInsider();
     }
 
     /** Omits the value, so that it is not logged by mistake. */

@@ -107,8 +107,10 @@ public sealed interface DialogAction {
     /**
      * Takes back the resident's latest rating of a ticket, so that {@link Rate} can follow. Outcome: {@code retracted} and {@code
      * ticket.*}.
+     *
+     * @param withoutNew whether no new rating was named. It may never come, so a reopening by the old one is undone at once
      */
-    record RetractRating(String ticket, String note) implements DialogAction {}
+    record RetractRating(String ticket, String note, boolean withoutNew) implements DialogAction {}
 
     /** Stops the questions and reminders about the result of a ticket. Outcome: empty. */
     record DeclineSurvey(String ticket) implements DialogAction {}

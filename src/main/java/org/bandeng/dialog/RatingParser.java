@@ -36,11 +36,12 @@ public final class RatingParser {
             Map.entry("非常不满意", 1),
             Map.entry("太差", 1),
             Map.entry("差评", 1),
-            Map.entry("不是很满意", 2),
-            Map.entry("没修好", 1));
+            Map.entry("不是很满意", 2));
 
     private static final WordList PICTURE = new WordList(List.of("⭐", "★", "🌟", "👍", "💯", "👎", "["));
     private static final TextPattern STARS = TextPattern.compile("[⭐★🌟]{1,5}");
+
+    private static final TextPattern NUMBER = TextPattern.compile("[1-5１-５二两三四五]|一(?!般)|满分");
 
     /** WeChat sends its own emoticons as text in brackets. */
     private static final TextPattern THUMB_UP = TextPattern.compile("(?:👍|💯|\\[强]){1,9}");
@@ -94,6 +95,14 @@ public final class RatingParser {
     private static final TextPattern MISTAKE =
             TextPattern.compile("(?s)(?!.*[0-9]{4}).*(?:[按点打选看发搞弄][错反]|我(?:以为|当)|手滑|误会).*");
 
+    /** The scale was misread: 我以为1是最好. */
+    private static final TextPattern MISREAD_SCALE =
+            TextPattern.compile("(?:以为|我?当).{0,3}(?<![0-9])[1-5一五][分星]?[才就]?(?:是|代表|表示|算)?(?:最|第一|满分|非常|很|不?满意)");
+
+    /** A wrong key. 搞错了 counts only alone, because it may go on to say what the repairer got wrong. */
+    private static final TextPattern SLIP = TextPattern.compile(
+            "(?<!\\p{L})(?:哎呀|刚才?|我|是|不小心|分数?){0,3}(?:[按点选][错反]|手滑)[了啦]?(?!\\p{L})|^(?:哎呀|我|分数?|\\P{L}){0,4}[打看发搞弄][错反]了\\P{L}*$");
+
     private static final TextPattern REQUEST =
             TextPattern.compile("(?is)(?:打.?分|评个?[价分]|\\b(?:rate|rating)\\b)[^几多]{0,10}$");
 
@@ -105,6 +114,27 @@ public final class RatingParser {
     /** Returns whether the words say that an earlier rating was a mistake: 哎呀搞错了 我以为1是最好. */
     public static boolean ownsMistake(String words) {
         return MISTAKE.matcher(words).matches();
+    }
+
+    /**
+     * Returns whether the words disown an earlier rating.
+     *
+     * @param justRated whether the last message was a rating; only then is 按错了 about it
+     */
+    public static boolean takesBack(String words, boolean justRated) {
+        return MISREAD_SCALE.occursIn(words) || (justRated && SLIP.occursIn(words));
+    }
+
+    /** Returns whether words that {@link #takesBack} a rating also name the new one. */
+    public static boolean namesNewScore(String words) {
+        return correction(words, true).isPresent()
+                || find(MISREAD_SCALE.replaceAll(words, "")).isPresent();
+    }
+
+    /** Returns whether a rating is only put in words or a gesture, as a remark may be too: 满意, 还行吧, 👍. */
+    public static boolean isWithoutNumber(String words) {
+        String score = withComment(words).map(parts -> parts.group("score")).orElse(words);
+        return !STARS.occursIn(score) && !NUMBER.occursIn(score);
     }
 
     /**

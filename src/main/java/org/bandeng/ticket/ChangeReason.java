@@ -26,6 +26,8 @@ public enum ChangeReason implements Coded {
     NOBODY_ON_DUTY,
     /** A person made the change and gave the reason in the note. */
     BY_HAND,
+    /** Staff have resolved it together with others, without opening it. */
+    IN_BULK,
     /** Staff have found that the ticket is no request. */
     DISCARDED,
     /** A person undid their last action. */

@@ -218,7 +218,8 @@ public class FollowUpHandlers implements CommandHandlers {
 
     private Mono<TurnResult> rate(FollowUpCommand.Rate command, MessageContext context) {
         Mono<Input.Outcome> ticket = command.ticket().surveyed() == null
-                ? actions.execute(new DialogAction.RetractRating(number(command), text(command)), context)
+                ? actions.execute(
+                        new DialogAction.RetractRating(number(command), text(command), command.score() == 0), context)
                 : command.score() == 0 ? note(command, context).then(find(command, context)) : find(command, context);
         return ticket.flatMap(found -> command.ticket().surveyed() == null && !found.isTrue("retracted")
                 ? run(command, "words", found, context)

@@ -3,6 +3,7 @@ package org.bandeng.conversation.history;
 import java.time.Instant;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ResidentId;
+import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.bandeng.data.UnitOfWork;
 import org.jspecify.annotations.Nullable;
@@ -35,17 +36,21 @@ public class StaffWaits {
      * A wait for staff.
      *
      * @param requestedAt the latest unanswered request for a person; null if the words reached staff in another way
-     * @param inTalk whether staff had replied before it began
+     * @param repliedBy the colleague who had replied before it began; null if nobody had
      * @param ticketId the ticket of the text that began it; null if there is none
      */
     public record Wait(
             Instant since,
             @Nullable Instant requestedAt,
-            boolean inTalk,
+            @Nullable StaffId repliedBy,
             @Nullable Long ticketId) {
 
         public boolean isRequest() {
             return requestedAt != null;
+        }
+
+        public boolean isInTalkWith(@Nullable StaffId colleague) {
+            return repliedBy != null && repliedBy.equals(colleague);
         }
     }
 
@@ -58,7 +63,7 @@ public class StaffWaits {
     public Mono<Wait> findBefore(ResidentId resident, long messageId) {
         return UnitOfWork.withoutFlush(
                 sql.queryFirst(Wait.class, """
-                select coalesce(next.created_at, r.with_staff_since) as since, (select max(at) %s) as requested_at, reply.id is not null as in_talk,
+                select coalesce(next.created_at, r.with_staff_since) as since, (select max(at) %s) as requested_at, reply.staff_id as replied_by,
                     (select case when kind = 'text' then ticket_id end from message where resident_id = r.id and direction = 'in'
                         and created_at <= coalesce(next.created_at, r.with_staff_since) order by id desc limit 1) as ticket_id
                 from resident r %s

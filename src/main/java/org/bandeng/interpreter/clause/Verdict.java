@@ -91,6 +91,17 @@ public record Verdict(Clause said) {
         return FILLER.replaceAll(REFUSES_SURVEY.replaceAll(rest, ""), "").isEmpty();
     }
 
+    /** Returns whether the words disown the sender's rating, and do not go on to say that the fault remains. */
+    public boolean takesRatingBack() {
+        return RatingParser.takesBack(said.text(), said.situation().isAskedBy("survey"))
+                && said.parts().stream().noneMatch(part -> part.isListed("not-fixed") || part.has(Cue.PERSISTS));
+    }
+
+    /** Returns whether the words say which rating is meant instead. */
+    public boolean namesNewScore() {
+        return RatingParser.namesNewScore(said.text());
+    }
+
     /** Returns whether the words only ask to skip the question. */
     public boolean skips() {
         return said.text().equals("跳过");

@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.policy;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.bandeng.interpreter.KnownTicket;
@@ -24,6 +25,22 @@ record RatingRules(Turn turn, Situation situation, Clause said, Decision decisio
                 .filter(rate -> decision.all(command -> replaces(rate, command)))
                 .map(rate -> Decision.of(rate))
                 .orElseGet(() -> decision.map(this::inClause));
+    }
+
+    /** A rating that its author disowns must not stand, whatever was guessed. Unless they name the new one, the survey asks for it. */
+    Decision takenBack() {
+        Verdict verdict = new Verdict(said);
+        Optional<KnownTicket> rated = situation.reported().stream()
+                .filter(ticket -> ticket.rated() && ticket.surveyed() == null)
+                .min(Comparator.comparing(KnownTicket::told));
+        if (rated.isEmpty()
+                || !verdict.takesRatingBack()
+                || turn.startsReport()
+                || (verdict.namesNewScore()
+                        && decision.each(FollowUpCommand.Rate.class).anyMatch(rate -> rate.score() > 0))) {
+            return decision;
+        }
+        return Decision.of(new FollowUpCommand.Rate(rated.get(), 0, false, "", said.words()));
     }
 
     /** A low rating has reopened the ticket, so what follows the question 哪里没办好 has nothing left to urge. It is the comment. */

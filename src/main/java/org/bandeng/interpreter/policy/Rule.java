@@ -22,6 +22,7 @@ public enum Rule implements Coded {
     PLAIN_ANSWER(Scope.ALL, PlainAnswers::new, PlainAnswers::apply),
     THRESHOLD(Scope.GUESS, turn -> deciding(turn, new ThresholdRule(turn).apply())),
     STATED_RATING(Scope.GUESS, RatingRules::new, RatingRules::stated),
+    RATING_TAKEN_BACK(Scope.WORDS, RatingRules::new, RatingRules::takenBack),
     CLERKS_ANSWER(Scope.ALL, RatingRules::new, RatingRules::clerksAnswer),
     CONFIRMATION(Scope.ALL, ConfirmationRules::new, ConfirmationRules::confirm),
     WHICH_TICKET(Scope.ALL, ConfirmationRules::new, ConfirmationRules::whichTicket),

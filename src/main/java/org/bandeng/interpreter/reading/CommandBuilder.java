@@ -270,10 +270,15 @@ public final class CommandBuilder {
     }
 
     /** A score that the words state counts, whatever the model has guessed. Only a stated one replaces a rating. */
-    private static @Nullable Command rate(KnownTicket ticket, int guessed, Input.Words words) {
+    private @Nullable Command rate(KnownTicket ticket, int guessed, Input.Words words) {
         String text = words.text();
         OptionalInt stated =
                 RatingParser.parse(RatingParser.correction(text, true).orElse(text));
+        if (stated.isPresent() && isRemarkOnRating(ticket, text)) {
+            return situation.isAskedBy("survey")
+                    ? new DialogCommand.Answer(words)
+                    : FollowUpCommand.Comment.plain(ticket, words);
+        }
         if (stated.isPresent()) {
             return new FollowUpCommand.Rate(ticket, stated.getAsInt(), true, RatingParser.remark(text), words);
         }
@@ -289,6 +294,14 @@ public final class CommandBuilder {
         return sure || ticket.awaitsVerdict()
                 ? new FollowUpCommand.Rate(ticket, open ? 0 : named.orElse(guessed), sure, text, words)
                 : null;
+    }
+
+    /** 满意 after a 5 says how it was. Only a number or an express correction replaces a rating. */
+    private boolean isRemarkOnRating(KnownTicket ticket, String text) {
+        return ticket.surveyed() == null
+                && RatingParser.isWithoutNumber(text)
+                && RatingParser.correction(text, true).isEmpty()
+                && !RatingParser.ownsMistake(message.text());
     }
 
     private Optional<Command> general(Label label, Input.Words words) {

@@ -113,7 +113,7 @@ public record ExactTicketCommands(Situation situation, Message message) {
                 : new Interpretation(last, 1, List.of());
     }
 
-    /** Reads a bare score, a corrected one, a position in the list just shown, or a ticket's number. */
+    /** Reads a bare score, a corrected one, 没修好, a position in the list just shown, or a ticket's number. */
     Optional<List<Interpretation>> ratingOrNumber() {
         OpenQuestion.OfDialog asked = situation.dialogQuestion().orElse(null);
         boolean answers = asked != null && asked.isFilledBy(message.words());
@@ -124,10 +124,12 @@ public record ExactTicketCommands(Situation situation, Message message) {
         Optional<KnownTicket> listed = situation.reported().stream()
                 .filter(ticket -> position > 0 && ticket.listed() == position)
                 .findFirst();
-        return rating(asked, answers || listed.isPresent()).or(() -> correctedRating(asked)
-                .or(() -> listed.map(ticket -> new FollowUpCommand.ShowStatus(ticket, message.words())))
-                .or(() -> answers ? Optional.empty() : byNumber(asked != null))
-                .map(command -> List.of(Interpretation.exact(command))));
+        return rating(asked, answers || listed.isPresent())
+                .or(() -> notFixed(asked))
+                .or(() -> correctedRating(asked)
+                        .or(() -> listed.map(ticket -> new FollowUpCommand.ShowStatus(ticket, message.words())))
+                        .or(() -> answers ? Optional.empty() : byNumber(asked != null))
+                        .map(command -> List.of(Interpretation.exact(command))));
     }
 
     /** @param ambiguous whether the number may also answer something else */
@@ -150,6 +152,23 @@ public record ExactTicketCommands(Situation situation, Message message) {
                         surveyed,
                         clear,
                         ticket -> new FollowUpCommand.Rate(ticket, score.getAsInt(), true, "", message.words())))
+                .filter(readings -> !readings.isEmpty());
+    }
+
+    /** 没修好 in answer to a survey reopens the ticket. It is no score, so none is recorded. */
+    private Optional<List<Interpretation>> notFixed(OpenQuestion.@Nullable OfDialog asked) {
+        if ((asked != null && !situation.isAskedBy("survey"))
+                || !situation.texts().isListed("not-fixed", message.text())) {
+            return Optional.empty();
+        }
+        List<KnownTicket> surveyed = situation.reported().stream().min(Comparator.comparing(KnownTicket::told)).stream()
+                .flatMap(latest -> situation.reported().stream().filter(latest::cameWith))
+                .filter(KnownTicket::awaitsVerdict)
+                .toList();
+        return Optional.of(oneOrAll(
+                        surveyed,
+                        surveyed.size() == 1,
+                        ticket -> new FollowUpCommand.NotFixed(ticket, true, message.words())))
                 .filter(readings -> !readings.isEmpty());
     }
 

@@ -227,12 +227,11 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     private Mono<Map<String, String>> retractRating(DialogAction.RetractRating action, MessageContext context) {
-        return attempt(
-                action.ticket(),
-                "retracted",
-                context,
-                ticket -> surveys.retract(
-                        context.sender(), ticket.id(), ResidentActions.versionSeen(context), action.note()));
+        return attempt(action.ticket(), "retracted", context, ticket -> surveys.retract(
+                        context.sender(), ticket.id(), ResidentActions.versionSeen(context), action.note())
+                .flatMap(unrated -> action.withoutNew()
+                        ? surveys.undoReopening(unrated).defaultIfEmpty(unrated)
+                        : Mono.just(unrated)));
     }
 
     private Mono<Map<String, String>> merge(DialogAction.Merge action, MessageContext context) {

@@ -39,6 +39,7 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.chat.TicketFormatter;
 import org.bandeng.ticket.chat.TicketLinks;
+import org.bandeng.ticket.survey.Respondents;
 import org.bandeng.ticket.survey.SurveyService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -69,6 +70,7 @@ class TicketNotifications {
     private final ResidentRepository residents;
     private final TicketRepository tickets;
     private final SurveyService surveys;
+    private final Respondents respondents;
     private final Transcript transcript;
     private final StaffWaits waits;
     private final TicketFormatter formatter;
@@ -139,11 +141,18 @@ class TicketNotifications {
                 .then();
     }
 
-    /** A result answers the words on its ticket, a low rating of it, and the talk of a clerk who enters it. Nobody may have read the rest. */
+    /**
+     * A result answers the words on its ticket, a low rating of it, and the talk of the clerk who enters it. Nobody may have read the
+     * rest, and whoever resolves many tickets at once has read nothing.
+     */
     private Mono<Boolean> outlasts(StaffWaits.Wait wait, TicketEvent resolution) {
+        if (resolution.cause() == ChangeReason.IN_BULK) {
+            return Mono.just(true);
+        }
         boolean answered =
                 Objects.equals(wait.ticketId(), resolution.ticket().id().value())
-                        || (wait.inTalk() && resolution.actor().kind() == Actor.Kind.STAFF);
+                        || (resolution.actor().kind() == Actor.Kind.STAFF
+                                && wait.isInTalkWith(resolution.actor().staff()));
         if (wait.isRequest() || answered) {
             return Mono.just(wait.isRequest());
         }
@@ -209,6 +218,7 @@ class TicketNotifications {
      */
     private Flux<ResidentId> reporters(Ticket ticket, TicketEvent event, String notice) {
         return switch (notice) {
+            case "resolved", "explained" -> respondents.of(ticket, event);
             case "survey-again", "unconfirmed" -> surveys.nonRespondents(ticket.id());
             case "still-fixed" -> surveys.withoutDeclined(ticket.id(), tickets.reportersOf(ticket));
             case "reopened" ->

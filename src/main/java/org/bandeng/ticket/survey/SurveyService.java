@@ -82,6 +82,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
     private final Sql sql;
     private final TicketRepository tickets;
     private final ResidentRepository residents;
+    private final Respondents respondents;
     private final StaffWaits waits;
     private final TicketDeliveries deliveries;
 
@@ -111,7 +112,8 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
         if (event.action() != TicketAction.RESOLVE) {
             return Mono.empty();
         }
-        return tickets.reportersOf(ticket)
+        return respondents
+                .of(ticket, event)
                 .collectList()
                 .flatMapMany(residents::withoutErased)
                 .collectSortedList(Comparator.comparingLong(ResidentId::value))
@@ -340,10 +342,14 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                     .any(event -> event.cause() == ChangeReason.LOW_MARK)
                     .map(byRatings -> new RatingResult(true, byRatings));
         }
-        return tally(reopened)
-                .flatMap(tally -> ticketService.getObject().undoReopening(reopened.number(), tally))
+        return undoReopening(reopened)
                 .flatMap(resolved -> applyRating(resolved, who, score))
                 .defaultIfEmpty(new RatingResult(false, false));
+    }
+
+    /** Makes a ticket resolved again if the ratings that reopened it no longer stand; otherwise returns empty. */
+    public Mono<Ticket> undoReopening(Ticket reopened) {
+        return tally(reopened).flatMap(tally -> ticketService.getObject().undoReopening(reopened.number(), tally));
     }
 
     /**

@@ -289,7 +289,7 @@ class TicketActionsIT extends TownStories {
     }
 
     private Map<String, String> corrects(TicketNumber number, int score) {
-        assertThat(does(auntLi, new DialogAction.RetractRating(number.toString(), "按错了")))
+        assertThat(does(auntLi, new DialogAction.RetractRating(number.toString(), "按错了", false)))
                 .containsEntry("retracted", "true");
         return does(auntLi, new DialogAction.Rate(number.toString(), score));
     }

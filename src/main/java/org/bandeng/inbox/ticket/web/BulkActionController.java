@@ -21,6 +21,7 @@ import org.bandeng.inbox.QueueCompletion;
 import org.bandeng.inbox.QueueEntry;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Labels;
 import org.bandeng.ticket.MergeOrder;
 import org.bandeng.ticket.PersonalAlarms;
@@ -265,7 +266,11 @@ class BulkActionController {
                 ticket.urgent()
                         ? ValidationException.error("emergency")
                         : ticketActions.resolve(
-                                ticket, version, TicketCommand.fixed(command.actor(), command.note()), Mono.empty());
+                                ticket,
+                                version,
+                                TicketCommand.fixed(command.actor(), command.note())
+                                        .because(ChangeReason.IN_BULK),
+                                Mono.empty());
             case TAG ->
                 relations.tag(
                         number,

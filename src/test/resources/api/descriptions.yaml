@@ -103,6 +103,8 @@ fields:
   QueryWarning.detail: What is wrong and what to do, for a programmer.
   ratings: Every rating from 1 to 5 that the reporter and the followers gave, the oldest first. Their words are events of the action add.
   ratedResolutions: The same ratings, each with the person that it counts for.
+  gist: A few words that say what is wrong, written by staff or else picked from the description. May be empty.
+  discarded: Whether staff found that it is no request. Its status is then withdrawn, as after a withdrawal.
   score: From 1 to 5.
   resolver: The assignee when the ticket was resolved. After a reopening it may differ from the present one.
   nextCursor: Null on the last page. A page before it may be short or empty.

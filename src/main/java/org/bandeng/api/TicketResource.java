@@ -40,7 +40,9 @@ public record TicketResource(
         @Nullable Instant dueAt,
         @Nullable Instant resolveBy,
         List<Integer> ratings,
-        List<Rating> ratedResolutions) {
+        List<Rating> ratedResolutions,
+        String gist,
+        boolean discarded) {
 
     /** A rating with the person whose resolution it is about. */
     public record Rating(int score, @Nullable Person resolver) {}

@@ -12,6 +12,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Confidentiality;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketGists;
 import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.survey.Ratings;
@@ -30,6 +31,7 @@ public class TicketResourceMapper {
     private final StaffRepository staff;
     private final ExternalNumberRepository externalNumbers;
     private final SurveyService surveys;
+    private final TicketGists gists;
     private final PublishedDialogs dialogs;
 
     /** Converts what the mask leaves of a ticket. */
@@ -41,14 +43,16 @@ public class TicketResourceMapper {
         Confidentiality confidentiality = Confidentiality.of(dialogs.scripts());
         List<TicketId> ids = page.stream().map(Ticket::id).toList();
         return staff.names().flatMapMany(names -> externalNumbers.of(ids).flatMapMany(numbers -> surveys.ratingsOf(page)
-                .flatMapMany(ratings -> Flux.fromIterable(page).concatMap(ticket -> mergedInto(ticket)
-                        .map(target -> resource(
-                                mask.apply(ticket),
-                                confidentiality.covers(ticket),
-                                names,
-                                numbers.getOrDefault(ticket.id(), List.of()),
-                                target.orElse(null),
-                                ratings.get(ticket.id())))))));
+                .flatMapMany(ratings -> tickets.discardedAmong(page)
+                        .flatMapMany(discarded -> Flux.fromIterable(page).concatMap(ticket -> mergedInto(ticket)
+                                .map(target -> resource(
+                                        mask.apply(ticket),
+                                        confidentiality.covers(ticket),
+                                        names,
+                                        numbers.getOrDefault(ticket.id(), List.of()),
+                                        target.orElse(null),
+                                        ratings.get(ticket.id()),
+                                        discarded.contains(ticket.id()))))))));
     }
 
     private Mono<Optional<String>> mergedInto(Ticket ticket) {
@@ -64,7 +68,8 @@ public class TicketResourceMapper {
             Map<StaffId, String> names,
             Collection<ExternalNumber> numbers,
             @Nullable String mergedInto,
-            @Nullable Ratings ratings) {
+            @Nullable Ratings ratings,
+            boolean discarded) {
         return new TicketResource(
                 ticket.number().toString(),
                 ticket.version(),
@@ -97,6 +102,8 @@ public class TicketResourceMapper {
                         .flatMap(each -> each.all().stream())
                         .map(each -> new TicketResource.Rating(
                                 each.score(), TicketResource.Person.of(each.resolver(), names)))
-                        .toList());
+                        .toList(),
+                gists.of(ticket),
+                discarded);
     }
 }

@@ -44,7 +44,7 @@ public class LinkCodes {
     }
 
     /**
-     * Links a resident's WeChat to the staff member for whom the code was issued.
+     * Links a resident's WeChat to the staff member for whom the code was issued. A resident without a name gets theirs.
      *
      * @return the staff member; empty if the code is invalid or the WeChat is linked to another member
      */
@@ -55,6 +55,8 @@ public class LinkCodes {
                         where invitation = $2 and invited_until > $3 and left_at is null
                           and not exists (select 1 from staff other where other.resident_id = $1 and other.id <> staff.id)
                         returning""" + StaffRepository.COLUMNS, resident, hash(code), clock.instant())
+                .delayUntil(bound -> sql.execute(
+                        "update resident set name = $2 where id = $1 and name = ''", resident, bound.name()))
                 .delayUntil(bound -> cache.changed(Part.STAFF));
     }
 

@@ -58,17 +58,21 @@ public class QueueRepository {
                     where r.with_staff_since is not null)
                 """.formatted(StaffWaits.OPEN_REQUESTS, StaffWaits.REPLY_AND_NEXT);
 
+    /** Holds for a message of resident {@code r}, unless it is the code with which a colleague has linked their WeChat. */
+    private static final String NO_LINK_CODE =
+            "not (content ~ '^\\s*(绑定|邀请码)' and exists (select 1 from staff where resident_id = r.id))";
+
     /** Selects the queue entry columns for each row of {@code page}. */
     private static final String ENTRIES = """
                 select t.number, p.resident_id, p.reason, p.since, t.status, coalesce(t.version, 0) as version, t.due_at, first_missed(t, $5) as late_since,
                     coalesce(p.title, quoted.content, '') as title, quoted.id as quoted_id,
                 coalesce(t.title, '') as subject, r.name as reporter,
                 t.assignee_id, coalesce(t.place_text, '') as place, coalesce(s.name, t.office, '') as owner,
-                    %s as mark, coalesce(w.waits and not w.passed_on, false) as waits, coalesce(w.passed_on, false) as passed_on,
+                    %1$s as mark, coalesce(w.waits and not w.passed_on, false) as waits, coalesce(w.passed_on, false) as passed_on,
                     exists (select 1 from ticket_event e where e.ticket_id = t.id and e.version = t.version and e.cause = 'discarded') as discarded,
                     coalesce((select id from message where resident_id = r.id order by resident_id desc, id desc limit 1), 0) as last_message_id,
                     t.id is null and exists (select 1 from message m where m.resident_id = r.id and m.direction = 'in' and m.kind not in ('event', 'report', 'sealed')
-                        and m.created_at >= p.began and m.id > r.done_until and m.id is distinct from quoted.id) as has_more_words,
+                        and m.created_at >= p.began and m.id > r.done_until and m.id is distinct from quoted.id and %2$s) as has_more_words,
                     coalesce(t.open and (seen.at is null
                         or exists (select 1 from ticket_event e where e.ticket_id = t.id and e.at > seen.at and e.staff_id is distinct from $3)
                         or exists (select 1 from message m where m.resident_id = r.id and m.direction = 'in' and m.created_at > seen.at)), p.reason in ('waiting', 'passed_on')) as unread,
@@ -77,11 +81,11 @@ public class QueueRepository {
                         and m.content = '' and m.created_at >= p.began) as untranscribed
                 from page p join resident r on r.id = p.resident_id left join ticket t on t.id = p.ticket_id
                     left join lateral (select id, content from message where p.title is null and t.id is null and resident_id = r.id and direction = 'in'
-                    and kind in ('text', 'voice') and created_at >= p.began and id > r.done_until
+                    and kind in ('text', 'voice') and created_at >= p.began and id > r.done_until and %2$s
                     order by (p.reason = 'passed_on' and interpretation like '%%"unknown-words"%%') is not true, length(content) < 5, id limit 1) quoted on true
                 left join with_staff w on w.id = r.id and (t.id is null or t.id = (select id from tickets where resident_id = r.id and open order by urgent desc, id desc limit 1))
                 left join staff s on s.id = case when t.id is null then p.owner_id else t.assignee_id end left join ticket_seen seen on seen.ticket_id = t.id and seen.staff_id = $3
-                order by p.position""".formatted(Ratings.MARK);
+                order by p.position""".formatted(Ratings.MARK, NO_LINK_CODE);
 
     /**
      * Selects the conversations that need staff. Each shares the row of its resident's latest open ticket, if any; urgent
@@ -222,10 +226,10 @@ public class QueueRepository {
                     select id from message where ticket_id = t.id and kind in ('text', 'voice') offset 0) attached) report
                 cross join lateral (
                     select * from (select * from message where resident_id = r.id order by resident_id desc, id desc limit $3) recent
-                    where author in ('resident', 'staff') and kind in ('text', 'voice', 'image', 'video', 'position')
+                    where author in ('resident', 'staff') and kind in ('text', 'voice', 'image', 'video', 'position') and %s
                         and (t.id is null or (author = 'staff' or id > coalesce(report.id, 0))
                             and (ticket_id = t.id or ticket_id is null and t.open and created_at >= r.with_staff_since - interval '30 minutes'))
-                    order by id desc limit 1) m""",
+                    order by id desc limit 1) m""".formatted(NO_LINK_CODE),
                 rows.stream().map(QueueEntry::residentId).toList(),
                 rows.stream()
                         .map(row -> row.number() == null ? 0L : row.number().value())

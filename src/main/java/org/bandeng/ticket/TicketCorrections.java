@@ -31,7 +31,6 @@ public class TicketCorrections {
     private final Reassignments reassignments;
     private final SharedTickets shared;
     private final MergedTickets merges;
-    private final TicketGists gists;
     private final TransactionalOperator transaction;
 
     /**
@@ -92,14 +91,9 @@ public class TicketCorrections {
         if (placeText.startsWith(ticket.placeText())) {
             return ticket.withPlace(place, placeText);
         }
-        Ticket moved = ticket.withSummary(withoutCorrectedPlace(ticket))
+        return ticket.withSummary(withoutCorrectedPlace(ticket))
                 .appendToSummary(CORRECTION + placeText)
                 .withPlace(place, placeText);
-        // A gist that is picked anew would lead with the former place, so the present one is kept.
-        return gists.forTemplate(ticket)
-                .filter(gist -> !gist.equals(gists.of(moved)))
-                .map(moved::withGist)
-                .orElse(moved);
     }
 
     static String withoutCorrectedPlace(Ticket ticket) {

@@ -4,14 +4,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.EnglishText;
+import org.bandeng.chinese.Excerpt;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.nlu.Gist;
 import org.bandeng.nlu.danger.DangerSigns;
 import org.bandeng.nlu.danger.EnglishSigns;
+import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.EnglishCategories;
 import org.bandeng.publishing.PublishedDialogs;
@@ -28,6 +33,7 @@ public class TicketGists {
     private static final int LONGEST_LABEL = 6;
 
     private final PublishedDialogs dialogs;
+    private final PlaceRepository places;
 
     /** Returns what staff have written, else the summary's {@link Gist}; empty if the ticket has no words. */
     public String of(Ticket ticket) {
@@ -36,10 +42,19 @@ public class TicketGists {
 
     /** Returns the gist for a colleague's template message. Empty if the category says more, as it does beside English words. */
     public Optional<String> forTemplate(Ticket ticket) {
-        // A template message shows on a locked screen.
-        boolean discreet = Confidentiality.of(dialogs.scripts()).covers(ticket) || PersonalAlarms.tellsOfHarm(ticket);
-        boolean unfit = ticket.gist().isEmpty() && (discreet || EnglishText.isIn(ticket.summary()));
+        boolean unfit = ticket.gist().isEmpty() && (isDiscreet(ticket) || EnglishText.isIn(ticket.summary()));
         return unfit ? Optional.empty() : Optional.of(of(ticket)).filter(gist -> !gist.isEmpty());
+    }
+
+    /** Returns the start of words that were added, for a template whose label announces them. Empty if they must not show there. */
+    public Optional<String> ofAddition(Ticket ticket, String words) {
+        boolean unfit = isDiscreet(ticket) || ticket.urgent() || EnglishText.isIn(words) || words.isBlank();
+        return unfit ? Optional.empty() : Optional.of(Excerpt.of(PersonalData.redact(words), Gist.MAX_LENGTH));
+    }
+
+    /** A template message shows on a locked screen. */
+    private boolean isDiscreet(Ticket ticket) {
+        return Confidentiality.of(dialogs.scripts()).covers(ticket) || PersonalAlarms.tellsOfHarm(ticket);
     }
 
     /** Neither a script's label, such as 咨询：, nor a correction of the place says what is wrong. */
@@ -50,10 +65,18 @@ public class TicketGists {
         boolean moved = !TicketCorrections.withoutCorrectedPlace(ticket).equals(ticket.summary());
         return pick(
                 moved ? Gist.withoutDoors(report) : report,
-                ticket.placeText(),
+                moved ? ticket.placeText() + "，" + reportedPlaces(report) : ticket.placeText(),
                 ticket.category(),
                 ticket.urgent(),
                 dialogs.release());
+    }
+
+    /** Returns all names of the places in a report, so that the gist of a moved ticket does not lead with its former place. */
+    private String reportedPlaces(String report) {
+        return places.lastSeen().stream()
+                .flatMap(directory -> dialogs.release().placeIn(report, directory).places().stream())
+                .flatMap(place -> Stream.concat(Stream.of(place.fullName()), place.aliases().stream()))
+                .collect(Collectors.joining("，"));
     }
 
     /** Returns the gist of a report. That of an emergency names the danger. */

@@ -57,6 +57,25 @@ public class TicketRepository {
 
     private final Sql sql;
 
+    /** Returns those of the tickets that staff had discarded at their given version. A discarded ticket has the status of a withdrawn one. */
+    public Mono<Set<TicketId>> discardedAmong(List<Ticket> some) {
+        List<Ticket> withdrawn = some.stream()
+                .filter(ticket -> ticket.status() == TicketStatus.WITHDRAWN)
+                .toList();
+        if (withdrawn.isEmpty()) {
+            return Mono.just(Set.of());
+        }
+        return sql.query(
+                        TicketId.class,
+                        """
+                        select given.id from unnest($1::bigint[], $2::int[]) given (id, version)
+                        where (select cause from ticket_event e where e.ticket_id = given.id and e.version <= given.version and e.type = 'withdraw'
+                            order by e.version desc limit 1) = 'discarded'""",
+                        withdrawn.stream().map(Ticket::id).toList(),
+                        withdrawn.stream().map(Ticket::version).toList())
+                .collect(Collectors.toSet());
+    }
+
     public Mono<Ticket> byNumber(TicketNumber number) {
         return load(number).map(StoredTicket::ticket);
     }

@@ -37,6 +37,7 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
         FollowUpCommand.Complain.class,
         FollowUpCommand.RaisePriority.class,
         FollowUpCommand.Schedule.class,
+        FollowUpCommand.Restore.class,
         GeneralCommand.ListTickets.class
     };
 
@@ -146,7 +147,7 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
     private List<Command> outsideReport(List<AskedQuestion> open) {
         KnownTicket ticket = turn.decision()
                 .named()
-                .filter(known -> known.status() != KnownTicket.Status.WITHDRAWN)
+                .filter(known -> known.status() != KnownTicket.Status.WITHDRAWN || isRestored())
                 .findFirst()
                 .or(() -> situation.openTicketWithin(KnownTicket.ONE_TALK))
                 .orElse(null);
@@ -169,6 +170,10 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
                                 ? Stream.empty()
                                 : Stream.of(new GeneralCommand.AnswerQuestions(others, ticket.number(), "")))
                 .toList();
+    }
+
+    private boolean isRestored() {
+        return turn.decision().has(FollowUpCommand.Restore.class);
     }
 
     /** Returns what remains of a command once the questions have their own. */

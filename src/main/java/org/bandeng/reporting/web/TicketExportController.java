@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
@@ -28,7 +29,9 @@ import org.bandeng.inbox.web.ListFilter;
 import org.bandeng.reporting.DateRange;
 import org.bandeng.ticket.CallerVisibility;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketGists;
 import org.bandeng.ticket.TicketId;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.appointment.Appointment;
 import org.bandeng.ticket.search.TicketQueries;
@@ -79,12 +82,16 @@ class TicketExportController {
             "plate",
             "bay",
             "charger",
-            "resolvers");
+            "resolvers",
+            "gist",
+            "discarded");
 
     private final TicketQueries lists;
     private final AccessService access;
     private final PlaceRepository places;
     private final SurveyService surveys;
+    private final TicketGists gists;
+    private final TicketRepository tickets;
     private final StaffRepository staff;
     private final PhoneContacts contacts;
     private final HouseholdService households;
@@ -145,7 +152,8 @@ class TicketExportController {
     private record Related(
             Map<ResidentId, String> reporters,
             Map<TicketId, Ratings> ratings,
-            Map<TicketId, TicketQueries.Details> details) {}
+            Map<TicketId, TicketQueries.Details> details,
+            Set<TicketId> discarded) {}
 
     private Mono<Related> lookUp(List<Ticket> batch, TicketVisibility visibility) {
         List<ResidentId> residents = batch.stream().map(Ticket::resident).toList();
@@ -155,10 +163,11 @@ class TicketExportController {
                                 .filter(each -> !hidden.contains(each))
                                 .toList(),
                         visibility))
-                .flatMap(reporters -> surveys.ratingsOf(batch)
+                .flatMap(reporters -> surveys.ratingsOf(batch).flatMap(ratings -> lists.details(batch)
+                        .collectMap(TicketQueries.Details::id)
                         .zipWith(
-                                lists.details(batch).collectMap(TicketQueries.Details::id),
-                                (ratings, details) -> new Related(reporters, ratings, details)));
+                                tickets.discardedAmong(batch),
+                                (details, discarded) -> new Related(reporters, ratings, details, discarded))));
     }
 
     private Mono<Map<ResidentId, String>> namesOf(List<ResidentId> residents, TicketVisibility visibility) {
@@ -210,7 +219,9 @@ class TicketExportController {
                         .map(rating -> Optional.ofNullable(rating.resolver())
                                         .map(names::get)
                                         .orElse("") + " " + rating.score())
-                        .collect(Collectors.joining("、")));
+                        .collect(Collectors.joining("、")),
+                gists.of(visibility.mask(ticket)),
+                related.discarded.contains(ticket.id()) ? message("export.discarded", locale) : "");
     }
 
     private List<Object> row(Ticket ticket, Map<StaffId, String> names, Map<TicketId, Ratings> marks, Locale locale) {

@@ -60,6 +60,9 @@ class AssigneePushes {
     private static final Set<String> CALLS_TO_WORK =
             Set.of(OFFERED, UNASSIGNED, "work-reminder", "work-overdue", "work-urged", "work-resumed");
 
+    /** What follows the labels of these wordings reads as somebody's new words, so the ticket's gist must not stand there. */
+    private static final Set<String> QUOTING = Set.of(ADDED, "work-rating-comment");
+
     private final Outbox outbox;
     private final PublishedDialogs dialogs;
     private final TicketViewers viewers;
@@ -142,7 +145,8 @@ class AssigneePushes {
         Ticket ticket = push.ticket;
         Map<String, String> facts = formatter.notificationVariables(ticket);
         facts.putAll(more);
-        gists.forTemplate(ticket).ifPresent(gist -> facts.put(NoticeTemplates.GIST, gist));
+        (QUOTING.contains(wording(push)) ? gists.ofAddition(ticket, note(push)) : gists.forTemplate(ticket))
+                .ifPresent(gist -> facts.put(NoticeTemplates.GIST, gist));
         facts.put("staff.name", name);
         if (push.notice.equals(MERGED)) {
             // The note of a merge is an arrow and the number of the ticket that stays.

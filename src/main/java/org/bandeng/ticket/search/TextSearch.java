@@ -18,7 +18,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.data.SqlParameters;
 import org.bandeng.ticket.Ticket;
 
-/** What a search text finds: the tickets with all its words in their text or result, and those of the people whom it names. Pure. */
+/** What a search text finds: the tickets with all its words in their text, gist or result, and those of the people whom it names. Pure. */
 record TextSearch(List<Word> words, List<ResidentId> reporters, List<StaffId> assignees) {
 
     /** @param renamed the places that have the word only in a former name */
@@ -78,10 +78,11 @@ record TextSearch(List<Word> words, List<ResidentId> reporters, List<StaffId> as
         List<String> all = new ArrayList<>();
         for (int i = 0; i < words.size(); i++) {
             Word word = words.get(i);
-            String inText = "search @@ (select :terms" + i + "::tsquery)";
+            String terms = " @@ (select :terms" + i + "::tsquery)";
+            String inText = "(search" + terms + " or gist <> '' and search_terms(gist)" + terms + ")";
             values.with("terms" + i, word.tsquery());
             if (exact) {
-                inText += " and concat_ws(' ', number, place_text, summary, plate, bay, charger) ~* :word" + i
+                inText += " and concat_ws(' ', number, place_text, summary, gist, plate, bay, charger) ~* :word" + i
                         + " or id in (" + resultsWith(i) + " and note ~* :word" + i + ")";
                 values.with("word" + i, word.regex());
             }
@@ -109,6 +110,7 @@ record TextSearch(List<Word> words, List<ResidentId> reporters, List<StaffId> as
                         seen.number().toString(),
                         seen.placeText(),
                         seen.summary(),
+                        seen.gist(),
                         seen.parking().describe((name, value) -> value))
                 .toLowerCase(Locale.ROOT);
         PlaceId place = seen.place();

@@ -101,27 +101,28 @@ class TicketRelationController {
                 .thenReturn("redirect:/inbox/tickets/" + number);
     }
 
-    /** Splits off a second ticket with the same place, resident and pictures. Its own words and category decide how pressing it is. */
+    /** Splits off a second ticket with the same place, resident and pictures. Its words tell the category, unless staff choose one. */
     @PostMapping("/split")
     Mono<String> split(@PathVariable TicketNumber number, Form form) {
         String words = Mentions.requireNone(form.text("words", MAX_TEXT_LENGTH));
-        String category = form.value("category");
-        String title = corrections.titleOf(category);
         return showAfter(tickets.byNumber(number)
                 .flatMap(first -> dangers.alarmIn(words)
                         .hasElement()
-                        .zipWith(
-                                places.directory(),
-                                (danger, directory) -> new NewTicket(
-                                        first.resident(),
-                                        category,
-                                        title,
-                                        words,
-                                        words,
-                                        first.place(),
-                                        first.placeText(),
-                                        danger || category.equals("emergency"),
-                                        dialogs.release().cannotWait(words, directory, LocalDate.now(clock))))
+                        .zipWith(places.directory(), (danger, directory) -> {
+                            String category = form.has("category")
+                                    ? form.value("category")
+                                    : danger ? "emergency" : corrections.categoryOf(words);
+                            return new NewTicket(
+                                    first.resident(),
+                                    category,
+                                    corrections.titleOf(category),
+                                    words,
+                                    words,
+                                    first.place(),
+                                    first.placeText(),
+                                    danger || category.equals("emergency"),
+                                    dialogs.release().cannotWait(words, directory, LocalDate.now(clock)));
+                        })
                         .flatMap(second ->
                                 relations.split(number, second, form.user().id()))
                         .delayUntil(second -> form.has("without-pictures")

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bandeng.support.Browser;
 import org.bandeng.support.PreparedData;
@@ -58,7 +59,8 @@ class ReadmeTourIT {
         tap("Very satisfied", "a score of 5");
         phone.photograph("readme-phone-en");
 
-        loadTheSample("Log in", "Load a sample month");
+        openTheOwnTicket("README.md", "Log in", "The light in building 3, unit 2 is broken");
+        loadTheSample("Inbox", "Load a sample month");
         assertReadableAtAGlance(
                 program.value("select number from ticket where words like 'The light%'")
                         .toString(),
@@ -69,13 +71,16 @@ class ReadmeTourIT {
         desk.photograph("readme-inbox-en");
         desk.resize(Browser.PHONE).photograph("readme-inbox-en-phone");
         desk.resize(Browser.DESKTOP);
-        browse("Community", "Figures", "Monthly report");
-        desk.awaitWords("body", "Invented sample");
-        vote("Neighbour", "I live in building 3, unit 2, flat 302", "Show the open polls", "Vote for the first option");
+        browse("Community", "Figures");
+        desk.awaitWords("main", "Overdue now");
 
         assertThat(quotedIn("README.md", "## A five-minute tour"))
                 .isEqualTo(followed)
                 .noneMatch(words -> words.matches(".*\\p{IsHan}.*"));
+
+        desk.follow("Monthly report");
+        desk.awaitWords("body", "Invented sample");
+        vote("Neighbour", "I live in building 3, unit 2, flat 302", "Show the open polls", "Vote for the first option");
     }
 
     @Test
@@ -93,7 +98,8 @@ class ReadmeTourIT {
         phone.awaitWords("#chat", "等您评价");
         tap("非常满意", "5 分");
 
-        loadTheSample("登录", "载入一个月的示例");
+        openTheOwnTicket("README.zh-CN.md", "登录", "3号楼2单元楼道灯坏了");
+        loadTheSample("收件箱", "载入一个月的示例");
         assertReadableAtAGlance(number, "glance-zh");
         desk.follow("电梯按钮不灵，要按好几下");
         desk.awaitWords("#thread", "电梯维保");
@@ -105,7 +111,8 @@ class ReadmeTourIT {
             desk.photograph("readme-phone-" + pane);
         }
         desk.resize(Browser.DESKTOP);
-        browse("议事", "数字", "给街道的月报");
+        browse("议事", "数字");
+        desk.follow(told("给街道的月报"));
         desk.awaitWords("body", "虚构示例");
         vote("邻居", "我住3号楼2单元302", "投票", "1");
 
@@ -160,11 +167,19 @@ class ReadmeTourIT {
         phone.awaitWords("#chat", reply);
     }
 
-    private void loadTheSample(String logIn, String load) throws IOException {
-        desk.go(program.address() + "/inbox");
+    private void openTheOwnTicket(String readme, String logIn, String report) throws IOException {
+        Matcher path = Pattern.compile("/inbox/tickets/[0-9]+").matcher(Files.readString(Path.of(readme)));
+        assertThat(path.find()).isTrue();
+        desk.go(program.address() + path.group());
         desk.fill("#username", told("admin"));
         desk.fill("#password", Files.readString(data.resolve("first-password")));
         desk.press(logIn);
+        desk.awaitWords("#thread", report);
+        desk.photograph("own-ticket-" + readme);
+    }
+
+    private void loadTheSample(String inbox, String load) {
+        desk.follow(told(inbox));
         assertThat(desk.find("#sample-offer button").getRect().x).isBetween(683, 1000);
         desk.photograph("empty-inbox");
         desk.press(told(load));
@@ -172,11 +187,10 @@ class ReadmeTourIT {
         await().atMost(Duration.ofMinutes(3)).until(() -> !desk.address().contains("/sample"));
     }
 
-    private void browse(String topics, String figures, String report) {
+    private void browse(String topics, String figures) {
         desk.follow(told(topics));
         desk.awaitWords("main", "充电桩要不要换新");
         desk.follow(told(figures));
-        desk.follow(told(report));
         assertThat(desk.complaints()).isEmpty();
     }
 

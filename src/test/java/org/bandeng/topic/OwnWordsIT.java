@@ -70,10 +70,12 @@ class OwnWordsIT extends TownStories {
         assertThat(li.says("木头的好，铁的冬天没法坐")).contains("“换成木椅”，对吗");
         assertThat(publicText(topic)).contains("收到 0 票").doesNotContain("冬天");
         assertThat(li.says("对对对")).contains("您选的是：换成木椅");
-        assertThat(publicText(topic)).contains("收到 1 票", "冬天没法坐");
+        assertThat(publicText(topic)).contains("收到 1 票").doesNotContain("冬天");
         assertThat(page("/inbox/residents/" + idOf(li)).text()).doesNotContain("木头的好", "对吗");
         assertThat(li.says("椅子那个我想了想改成3")).contains("“不换”，对吗");
         assertThat(li.says("楼道铁门关不上了")).contains("编号");
+        sends(topic, "/poll/count", "close=true");
+        assertThat(publicText(topic)).contains("冬天没法坐");
     }
 
     @Test

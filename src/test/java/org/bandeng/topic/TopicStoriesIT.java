@@ -101,10 +101,11 @@ class TopicStoriesIT extends TownStories {
         Clerk phone = phoneOf(student);
         assertThat(phone.fillIn(shown(phone, page), page, "option=2")).endsWith("COUNTED");
         phone.fillIn(shown(phone, page), page, "stance=AGAINST", "words=半场打不了比赛，有事打13812345678");
-        assertThat(publicText(topic)).contains("反对 半场打不了比赛", "截止以后公布").doesNotContain("13812345678", "场地 2 票");
+        assertThat(publicText(topic)).contains("截止以后公布").doesNotContain("半场", "场地 2 票");
 
         clock.goOn(Duration.ofDays(8));
         assertThat(hears(convenor, "“篮球场怎么用”投票截止了")).contains("一半改成健身场地：2");
+        assertThat(publicText(topic)).contains("反对 半场打不了比赛").doesNotContain("13812345678");
         sends(topic, "/decision", "rule=晚上九点以后不打球");
         await("the decision waits for her").until(() -> !program.rows(
                         "select 1 from delivery d join message m on m.id = d.message_id where status = 'held' and content like '%议定了%' and d.resident_id = "
@@ -189,8 +190,12 @@ class TopicStoriesIT extends TownStories {
         second.says("我觉得装在车棚比较好");
         assertThat(newcomer.says("2")).contains("您住几号楼");
         assertThat(newcomer.says("2号楼1单元302")).contains("您选的是：北门车棚");
-        assertThat(page(topic).text()).contains("南门 北门车棚", "幸福里1号楼 1 0 1", "幸福里2号楼 0 2 2");
+        assertThat(page(topic).text()).contains("收到 3 票");
+        assertThat(program.rows("select origin from poll_ballot"))
+                .extracting(ballot -> ballot.get("origin"))
+                .containsExactlyInAnyOrder("幸福里1号楼", "幸福里2号楼", "幸福里2号楼");
         sends(topic, "/result", "result=多数选北门车棚");
+        assertThat(page(topic).select(".by-building")).isEmpty();
         assertThat(hears(first, "多数选北门车棚")).doesNotContain("满意");
         assertFewForms();
     }
@@ -289,6 +294,7 @@ class TopicStoriesIT extends TownStories {
         assertThat(wu.says("不同意，正对着我家101的卧室")).contains("只给召集人看");
         zheng.says("2");
         assertThat(zheng.says("因为夏天招蚊子")).contains("讨论里了");
+        sends(topic, "/poll/count", "close=true");
 
         assertThat(shown(new Clerk(program), topic.replace("/inbox", "/r")).text())
                 .contains("离我家窗户太近了", "每户别超过300块", "夏天招蚊子")

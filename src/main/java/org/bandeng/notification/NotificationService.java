@@ -223,7 +223,7 @@ public class NotificationService {
     /** Takes an erased note out of the notifications about a ticket that quote it. A colleague may have got it with its names and numbers masked. */
     public Mono<Void> eraseQuotes(long ticketId, long ticketNumber, long event, String note) {
         return sql.execute("""
-                update message set content = replace(content, facts ->> 'note', '××'), facts = jsonb_set(facts - 'card', '{note}', '"××"')
+                update message set content = replace(content, facts ->> 'note', '××'), facts = jsonb_set(facts - 'card' - 'ticket.gist', '{note}', '"××"')
                 where (ticket_id = $1 or kind = 'sealed' and facts ->> 'ticket.number' = $2::text)
                     and (facts ->> 'note' = $4 or event_id = $3 and notice like 'work-%' and facts ->> 'note' <> '')""", ticketId, ticketNumber, event, note);
     }

@@ -163,6 +163,15 @@ class LargeBodiesIT {
     }
 
     @Test
+    void theEditorTakesALargeShippedFile() {
+        List<String> check = with(List.of("-F", "text=<dialogs/office/faq.yaml"));
+
+        assertThat(client.visit("/inbox/dialogs/faq.yaml/check", check.toArray(String[]::new))
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
     void aChunkedRegisterNeverReachesTheDisk() throws IOException {
         List<String> slowly = List.of("--limit-rate", "8M");
         Path register = file("register.csv", "x".repeat(15_000_000));
@@ -277,8 +286,10 @@ class LargeBodiesIT {
     }
 
     private static List<Path> uploadedFiles() {
-        return Stream.of(TEMPORARY.toFile().listFiles((folder, name) -> name.startsWith("spring-multipart")))
-                .flatMap(folder -> Stream.of(folder.listFiles()))
+        return Stream.of(TEMPORARY
+                        .toFile()
+                        .listFiles((folder, name) -> name.matches("(spring-multipart|bandeng-upload).*")))
+                .flatMap(folder -> Stream.ofNullable(folder.listFiles()).flatMap(Stream::of))
                 .map(file -> file.toPath())
                 .toList();
     }

@@ -52,8 +52,8 @@ class PhotoCleaner {
     }
 
     private byte[] jpeg(byte[] bytes) throws IOException {
-        double share = imports.isBusy() ? SHARE_BESIDE_IMPORT : 1;
         synchronized (MemoryBudget.DECODING) {
+            double share = imports.isBusy() ? SHARE_BESIDE_IMPORT : 1;
             return PictureScaler.jpeg(new PictureScaler(LONGEST_SIDE, share).read(bytes));
         }
     }

@@ -1,8 +1,10 @@
 package org.bandeng.account.web;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.codec.DecodingException;
@@ -15,6 +17,7 @@ import org.springframework.http.codec.multipart.FilePart;
 import org.springframework.http.codec.multipart.Part;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import org.springframework.util.FileSystemUtils;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.server.ResponseStatusException;
@@ -22,6 +25,8 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.ServerWebExchangeDecorator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * An exchange that reads its multipart body within limits, also if Content-Length is missing or too low. Spring's own exchange reads
@@ -29,16 +34,20 @@ import reactor.core.publisher.Mono;
  */
 final class UploadExchange extends ServerWebExchangeDecorator {
 
-    /** Each reader makes a temporary folder that it never deletes, so requests share them. */
-    private static final Map<UploadLimits, DefaultPartHttpMessageReader> READERS = new ConcurrentHashMap<>();
-
+    private final Path folder;
     private final Mono<MultiValueMap<String, Part>> parts;
     private final List<Part> received = new CopyOnWriteArrayList<>();
 
-    UploadExchange(ServerWebExchange exchange, UploadLimits limits) {
+    private UploadExchange(ServerWebExchange exchange, UploadLimits limits) throws IOException {
         super(exchange);
-        this.parts = READERS.computeIfAbsent(limits, UploadExchange::newReader)
-                .read(ResolvableType.forClass(Part.class), new LimitedRequest(exchange.getRequest(), limits), Map.of())
+        this.folder = Files.createTempDirectory("bandeng-upload-");
+        DefaultPartHttpMessageReader reader = new DefaultPartHttpMessageReader();
+        reader.setMaxInMemorySize(limits.maxInMemory());
+        reader.setMaxDiskUsagePerPart(limits.maxBytes());
+        reader.setFileStorageDirectory(folder);
+        LimitedRequest request = new LimitedRequest(exchange.getRequest(), limits);
+        this.parts = reader.read(ResolvableType.forClass(Part.class), request, Map.of())
+                .takeUntilOther(request.failure.asMono())
                 .doOnNext(this::receive)
                 .<MultiValueMap<String, Part>>collect(
                         LinkedMultiValueMap::new, (all, part) -> all.add(part.name(), part))
@@ -47,11 +56,9 @@ final class UploadExchange extends ServerWebExchangeDecorator {
                 .cache();
     }
 
-    private static DefaultPartHttpMessageReader newReader(UploadLimits limits) {
-        DefaultPartHttpMessageReader reader = new DefaultPartHttpMessageReader();
-        reader.setMaxInMemorySize(limits.maxInMemory());
-        reader.setMaxDiskUsagePerPart(limits.maxBytes());
-        return reader;
+    /** Returns an exchange with a temporary folder of its own, which {@link #deleteFiles} removes. */
+    static Mono<UploadExchange> open(ServerWebExchange exchange, UploadLimits limits) {
+        return Mono.fromCallable(() -> new UploadExchange(exchange, limits)).subscribeOn(Schedulers.boundedElastic());
     }
 
     private void receive(Part part) {
@@ -72,10 +79,11 @@ final class UploadExchange extends ServerWebExchangeDecorator {
                 received.stream().anyMatch(part -> part instanceof FilePart file && Uploads.chosen(file) != null));
     }
 
-    /** Spring would leave the finished files of an upload that was refused or broken off. */
+    /** Spring would leave the files of an upload that was refused or broken off. The retry catches a file that it was just creating. */
     Mono<Void> deleteFiles() {
-        return Flux.fromIterable(received)
-                .concatMap(part -> part.delete().onErrorComplete())
+        return Mono.fromCallable(() -> FileSystemUtils.deleteRecursively(folder))
+                .subscribeOn(Schedulers.boundedElastic())
+                .retry(1)
                 .then();
     }
 
@@ -85,6 +93,10 @@ final class UploadExchange extends ServerWebExchangeDecorator {
 
     private static final class LimitedRequest extends ServerHttpRequestDecorator {
         private final UploadLimits limits;
+
+        /** An error of the body bypasses the reader, which would signal it twice and so log a refusal as a fault. */
+        private final Sinks.Empty<Void> failure = Sinks.empty();
+
         private long bytes;
 
         LimitedRequest(ServerHttpRequest request, UploadLimits limits) {
@@ -94,7 +106,11 @@ final class UploadExchange extends ServerWebExchangeDecorator {
 
         @Override
         public Flux<DataBuffer> getBody() {
-            return super.getBody().doOnNext(this::count).doOnDiscard(DataBuffer.class, DataBufferUtils::release);
+            return super.getBody()
+                    .doOnNext(this::count)
+                    .doOnDiscard(DataBuffer.class, DataBufferUtils::release)
+                    .doOnError(failure::tryEmitError)
+                    .onErrorResume(error -> Flux.never());
         }
 
         private void count(DataBuffer chunk) {

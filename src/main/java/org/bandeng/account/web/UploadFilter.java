@@ -39,7 +39,7 @@ class UploadFilter implements WebFilter {
             return Mono.error(new ResponseStatusException(HttpStatus.CONTENT_TOO_LARGE));
         }
         Mono<Void> upload = Mono.usingWhen(
-                Mono.fromSupplier(() -> new UploadExchange(exchange, limits)),
+                UploadExchange.open(exchange, limits),
                 withParts -> handle(withParts, chain),
                 UploadExchange::deleteFiles);
         String path = exchange.getRequest().getPath().value();

@@ -21,11 +21,21 @@ record UploadLimits(int maxBytes, int maxInMemory) {
     /** A household register has ID numbers, so it never goes to a temporary file. */
     private static final UploadLimits REGISTER = new UploadLimits(10 * 1024 * 1024, 10 * 1024 * 1024);
 
+    /** The editor sends a whole dialog file as one text. */
+    private static final UploadLimits EDITOR = new UploadLimits(4 * 1024 * 1024, 2 * 1024 * 1024);
+
     /** Returns empty unless the request is an upload. Spring reads the parts of every multipart type, not only those of forms. */
     static Optional<UploadLimits> of(ServerHttpRequest request) {
         return StringUtils.startsWithIgnoreCase(request.getHeaders().getFirst(HttpHeaders.CONTENT_TYPE), "multipart")
-                ? Optional.of(request.getPath().value().startsWith(REGISTER_PATH) ? REGISTER : USUAL)
+                ? Optional.of(ofPath(request.getPath().value()))
                 : Optional.empty();
+    }
+
+    private static UploadLimits ofPath(String path) {
+        if (path.startsWith(REGISTER_PATH)) {
+            return REGISTER;
+        }
+        return path.startsWith("/inbox/dialogs/") ? EDITOR : USUAL;
     }
 
     /** Returns how much of an upload of this length may stay in memory. */

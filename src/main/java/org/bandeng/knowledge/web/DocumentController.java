@@ -17,6 +17,7 @@ import org.bandeng.knowledge.reader.DocumentText;
 import org.bandeng.nlu.passage.Passage;
 import org.bandeng.nlu.passage.PassageIndex;
 import org.bandeng.nlu.passage.SampleQuestions;
+import org.bandeng.spreadsheet.ImportLimiter;
 import org.bandeng.ui.Form;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.buffer.DataBufferLimitException;
@@ -44,6 +45,7 @@ class DocumentController {
     private static final String ONE = "/{id:[1-9][0-9]{0,17}}";
 
     private final DocumentService documents;
+    private final ImportLimiter imports;
 
     /**
      * A question and what the bot would quote.
@@ -100,6 +102,10 @@ class DocumentController {
     Mono<String> replace(@PathVariable long id, Form form, ServerWebExchange exchange, Model model) {
         LocalDate until = form.has("until") ? form.parsed("until", LocalDate::parse) : null;
         ValidationException.require(until == null || until.getYear() / 1000 == 2, "invalid", "until");
+        if (imports.isBusy()) {
+            // The heap has no room for a large import and a large document at once.
+            throw new ResponseStatusException(HttpStatus.TOO_MANY_REQUESTS);
+        }
         return exchange.getMultipartData().flatMap(parts -> {
             FilePart file = parts.getFirst("file") instanceof FilePart part ? Uploads.chosen(part) : null;
             String title = title(form, file);

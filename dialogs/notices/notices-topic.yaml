@@ -72,7 +72,9 @@ topic-list: |-
   {options}
 topic-none: 现在没有正在商量的事。想提一件就跟我说，例如：我提议把空花廊改成充电桩。
 topic-unknown: 没有找到这个议题。回复“议题”看正在商量的事。
-topic-commented: 放进“{title}”的讨论里了，不写名字，谢谢您。要是您说的是别的事，回复“别的事”。
+topic-commented: |-
+  放进“{title}”的讨论里了，不写名字，谢谢您。要是您说的是别的事，回复“别的事”。
+  {list}
 topic-feedback-noted: 记在“{title}”下面了，召集人看得到，谢谢您直说。要是您说的是别的事，回复“别的事”。
 topic-not-meant-options: 别的事/是别的事/这是别的事/另外的事/报修/我要报修
 topic-rated: “{title}”，{count} 分，记下了，谢谢您。
@@ -166,7 +168,7 @@ poll-counted-multiple: |-
 # 理由里有姓名、电话或者门牌号的时候，填在上面的 {list} 里。
 poll-reason-private: 您加的话可能让人认出是哪一家，就不公开了，只给召集人看。
 # 不记名投票的理由，也填在 {list} 里。
-poll-reason-later: 这是不记名投票，理由要等截止以后才给大家看。
+poll-reason-later: 因为是不记名投票，这句话要等截止以后才显示出来。
 poll-abstained: “{title}”，记下了，您哪一项都没有赞成。截止前想改，回复“改票”。
 poll-closed: |-
   “{title}”已经截止了，这一票没有算进去。

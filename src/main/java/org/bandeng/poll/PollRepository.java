@@ -1,7 +1,9 @@
 package org.bandeng.poll;
 
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ParticipationSource;
@@ -96,6 +98,15 @@ public class PollRepository implements PersonalDataStore, ParticipationSource {
                 select v.*, coalesce(b.options, '{}') as options from poll_voter v left join poll_ballot b on b.id = v.ballot_id
                 where v.poll_id = $1 and (household = $2 or resident_id = $3) order by resident_id is distinct from $3""", poll.id(), household, resident);
     }
+
+    /** Returns when each resident first answered a topic's open secret poll. */
+    public Mono<Map<ResidentId, Instant>> secretVotersOf(long topic) {
+        return sql.query(FirstVote.class, """
+                        select v.resident_id, v.at from poll_voter v join poll p on p.id = v.poll_id
+                        where p.topic_id = $1 and not p.closed and not p.named and v.resident_id is not null""", topic).collectMap(FirstVote::residentId, FirstVote::at);
+    }
+
+    private record FirstVote(ResidentId residentId, Instant at) {}
 
     public Mono<Boolean> hasVoted(Poll poll, ResidentId resident) {
         return voter(poll, "", resident).hasElement();

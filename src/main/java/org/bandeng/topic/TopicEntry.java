@@ -50,9 +50,9 @@ public record TopicEntry(
         return isOwnStatement() && consent == Consent.ASKED;
     }
 
-    /** Returns whether it came with a vote, and names the option. Its time would tell whose vote that was. */
-    public boolean isVoteReason() {
-        return (kind == Kind.FOR || kind == Kind.AGAINST || kind == Kind.COMMENT) && !author.isEmpty();
+    /** Returns whether it belongs to the anonymous discussion. Pages leave out its time, which would tell who wrote it. */
+    public boolean isOpinion() {
+        return kind == Kind.FOR || kind == Kind.AGAINST || kind == Kind.COMMENT;
     }
 
     /** Anonymous demands and the bot's notes about a party's answers are statements too. */

@@ -49,14 +49,15 @@ class ReportStoriesIT extends FigureStories {
         voters.forEach(voter -> hears(voter, "快递柜"));
         assertThat(voters.get(0).says("2，因为离家近")).contains("截止以后");
         voters.stream().skip(1).forEach(voter -> voter.says("1"));
+        assertThat(voters.get(9).says("因为南门宽敞")).contains("截止以后");
 
         for (String path : List.of(topic, topic + "/minutes", topic.replace("/inbox", "/r"))) {
-            assertThat(page(path).text()).contains("收到 10 票").doesNotContain("9 票", "1 票", "离家近");
+            assertThat(page(path).text()).contains("收到 10 票").doesNotContain("9 票", "1 票", "离家近", "宽敞");
             assertThat(page(path).select(".by-building, progress[max=10]")).isEmpty();
         }
 
         sends(topic, "/poll/count", "close=true");
-        assertThat(page(topic).text()).contains("9 票", "离家近");
+        assertThat(page(topic).text()).contains("9 票", "离家近", "宽敞");
         assertThat(page(topic).select(".by-building tr").eachText())
                 .containsExactly("楼栋 南门 北门车棚 票数", "幸福里2号楼 4 1 5", "幸福里3号楼、幸福里10号楼 5 0 5");
         assertThat(page(topic).select(".by-building progress")).hasSize(4);

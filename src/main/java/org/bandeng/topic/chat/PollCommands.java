@@ -182,9 +182,14 @@ class PollCommands implements ChatFeature {
         return topicService
                 .comment(topic.id(), resident.id(), kind, open ? chosen : "", reason)
                 .map(entry -> open
-                        ? reply.with("note", reason).with("list", poll.named() ? "" : text("poll-reason-later"))
+                        ? reply.with("note", reason).with("list", delayOf(poll))
                         : reply.with("list", text("poll-reason-private")))
                 .defaultIfEmpty(reply);
+    }
+
+    /** Returns the line which says that a reason is not shown yet, or an empty string. */
+    private String delayOf(Poll poll) {
+        return poll.named() || poll.closed() ? "" : text("poll-reason-later");
     }
 
     private String text(String notice) {
@@ -198,21 +203,21 @@ class PollCommands implements ChatFeature {
         TopicEntry.Kind kind = open ? TopicCommands.stance(words) : TopicEntry.Kind.FEEDBACK;
         return justVotedIn(context)
                 .filter(topic -> VoteReasons.standsAlone(words))
-                .flatMap(topic -> topicService
+                .flatMap(poll -> topics.find(poll.topicId()).flatMap(topic -> topicService
                         .comment(topic.id(), context.sender(), kind, "", words)
                         .map(entry -> notices.notice(open ? "topic-commented" : "topic-feedback-noted", topic)
-                                .asking(TopicCommands.after(topic, entry))));
+                                .with("list", delayOf(poll))
+                                .asking(TopicCommands.after(topic, entry)))));
     }
 
-    private Mono<Topic> justVotedIn(MessageContext context) {
+    private Mono<Poll> justVotedIn(MessageContext context) {
         return questions
                 .of(context, Instant.EPOCH)
                 .flatMapIterable(open -> open)
                 .map(OpenQuestion.OfFeature::question)
                 .filter(asked -> asked.followUp() && asked.command().equals(TopicNotifications.VOTE))
                 .next()
-                .flatMap(asked -> polls.find(asked.subject()))
-                .flatMap(poll -> topics.find(poll.topicId()));
+                .flatMap(asked -> polls.find(asked.subject()));
     }
 
     /** Takes the address, and then the vote that waited for it. */

@@ -30,7 +30,7 @@ record TopicView(
         List<ActionItem> actionItems) {
 
     static Mono<TopicView> load(Topic topic, TopicRepository topics, TopicRatings ratings, PollRepository polls) {
-        return topics.entries(topic.id()).collectList().flatMap(entries -> ratings.participantsWithRaters(topic)
+        return shownEntries(topic, topics, polls).flatMap(entries -> ratings.participantsWithRaters(topic)
                 .collectList()
                 .flatMap(people -> polls.ofTopic(topic.id())
                         .concatMap(polls::tally)
@@ -40,21 +40,21 @@ record TopicView(
                                 (tallies, actionItems) ->
                                         new TopicView(topic, entries, people, tallies, actionItems))));
     }
+
+    /** An opinion that appears just after somebody has voted would show their vote, so it waits until the secret poll closes. */
+    private static Mono<List<TopicEntry>> shownEntries(Topic topic, TopicRepository topics, PollRepository polls) {
+        return polls.secretVotersOf(topic.id()).flatMap(voted -> topics.entries(topic.id())
+                .filter(entry -> !entry.isOpinion()
+                        || entry.residentId() == null
+                        || entry.at().isBefore(voted.getOrDefault(entry.residentId(), Instant.MAX)))
+                .collectList());
+    }
+
     /** @param kinds names of {@link TopicEntry.Kind} with blanks between them */
     public List<TopicEntry> entries(String kinds) {
         return allEntries.stream()
                 .filter(entry -> List.of(kinds.split(" ")).contains(entry.kind().name()))
-                .filter(entry -> !revealsSecretVote(entry))
                 .toList();
-    }
-
-    /** A reason that appears just after somebody has written would show their vote, so it waits until the poll closes. */
-    private boolean revealsSecretVote(TopicEntry entry) {
-        Poll poll = openPoll();
-        return entry.isVoteReason()
-                && poll != null
-                && !poll.named()
-                && poll.options().stream().anyMatch(entry.author()::contains);
     }
 
     public List<Participant> participants(String roles) {

@@ -59,7 +59,7 @@ public class TicketGists {
 
     /** Neither a script's label, such as 咨询：, nor a correction of the place says what is wrong. */
     private String picked(Ticket ticket) {
-        String summary = TicketCorrections.withoutCorrectedPlace(ticket).replace(TicketCorrections.CORRECTION, "");
+        String summary = fromCorrectedProblem(TicketCorrections.withoutCorrectedPlace(ticket));
         int start = ticket.words().isEmpty() ? -1 : summary.indexOf("：" + ticket.words());
         String report = start <= LONGEST_LABEL ? summary.substring(start + 1) : summary;
         boolean moved = !TicketCorrections.withoutCorrectedPlace(ticket).equals(ticket.summary());
@@ -69,6 +69,13 @@ public class TicketGists {
                 ticket.category(),
                 ticket.urgent(),
                 dialogs.release());
+    }
+
+    /** After 不对，是洗手池漏水, the words before it name what is not broken. */
+    private static String fromCorrectedProblem(String summary) {
+        int correction = summary.lastIndexOf(TicketCorrections.CORRECTION);
+        boolean replaces = correction >= 0 && AnswerPatterns.describesProblem(summary.substring(correction));
+        return (replaces ? summary.substring(correction) : summary).replace(TicketCorrections.CORRECTION, "");
     }
 
     /** Returns all names of the places in a report, so that the gist of a moved ticket does not lead with its former place. */

@@ -31,7 +31,7 @@ class TrueRecordsIT extends TownStories {
     private final TestResident auntLi = TestResident.of(program);
 
     @Test
-    void theTemplateOfAnAdditionQuotesTheNewWords() {
+    void theTemplateOfAnAdditionQuotesTheNewWords() throws Exception {
         clock.goOn(Duration.ofDays(3));
         auntLi.reports("3号楼2单元501我家马桶漏水");
 
@@ -39,6 +39,9 @@ class TrueRecordsIT extends TownStories {
 
         await().untilAsserted(() -> assertThat(weChat.postsTo("/cgi-bin/message/template/send", fitterZhao.openId()))
                 .anyMatch(sent -> sent.toString().contains("居民补充：不对，是洗手池漏水")));
+        assertThat(page("/inbox?view=all").select(".entry-title").text())
+                .contains("洗手池漏水")
+                .doesNotContain("马桶");
     }
 
     @ParameterizedTest

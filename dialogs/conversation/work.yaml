@@ -209,7 +209,7 @@ steps:
                 note: "{words}"
       - when: done
         then:
-          - say: 编号 {ticket.number} 办结了，已经请居民评价，辛苦您。有现场照片直接发来就行。
+          - say: 编号 {ticket.number} 办结了，辛苦您。有现场照片直接发来就行。
           - end:
       - when: lacks == "part"
         then:

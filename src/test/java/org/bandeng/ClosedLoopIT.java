@@ -135,7 +135,7 @@ class ClosedLoopIT {
         weChat.awaitPush(auntLi.openId(), "进展：跟楼上说好了");
         assertThat(stewardChen.says("办结")).contains("怎么办好的");
         assertThat(stewardChen.says("1")).as("that tells nobody anything").contains("请用一句话说清楚");
-        assertThat(stewardChen.says("楼上改在白天施工")).contains("办结了", "请居民评价");
+        assertThat(stewardChen.says("楼上改在白天施工")).contains("办结了", "辛苦您");
         assertThat(stewardChen.sendsPicture("media-of-an-agreement")).contains("照片记到编号 " + number);
         weChat.awaitPush(auntLi.openId(), "已办结：楼上改在白天施工");
 

@@ -152,7 +152,9 @@ public class SlaJobs {
             case OPENED, DISPATCHED -> notAccepted(ticket);
             case ACCEPTED, IN_PROGRESS -> reassignments.escalateOrReassign(ticket, ChangeReason.NOT_RESOLVED);
             case WAITING -> Mono.just(system(TicketAction.RESUME, ChangeReason.WAITED_LONG_ENOUGH));
-            case RESOLVED -> resolutionFeedback.tally(ticket).map(tally -> closeOrReopen(ticket, tally));
+            case RESOLVED ->
+                resolutionFeedback.tally(ticket).flatMap(tally -> closeUnasked(ticket, tally)
+                        .defaultIfEmpty(closeOrReopen(ticket, tally)));
             case CLOSED, WITHDRAWN, MERGED -> Mono.empty();
         };
     }
@@ -169,6 +171,15 @@ public class SlaJobs {
                             .map(command -> command.because(ChangeReason.NOT_ACCEPTED))
                             .defaultIfEmpty(usual);
                 });
+    }
+
+    /** Nobody is asked about a colleague's own find, so no answer is missing. An erased reporter might have given one. */
+    private Mono<TicketCommand> closeUnasked(Ticket ticket, ResolutionFeedback.Tally tally) {
+        return Mono.just(ticket.resident())
+                .filter(any -> tally.asked() == 0)
+                .flatMap(residents::find)
+                .filter(reporter -> !reporter.isErased())
+                .map(reporter -> system(TicketAction.CLOSE, null));
     }
 
     /** Closes or reopens the ticket at the end of the feedback period. A fix that got no answers is closed as unconfirmed. */

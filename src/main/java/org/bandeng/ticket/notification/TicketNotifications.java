@@ -220,7 +220,7 @@ class TicketNotifications {
         return switch (notice) {
             case "resolved", "explained" -> respondents.of(ticket, event);
             case "survey-again", "unconfirmed" -> surveys.nonRespondents(ticket.id());
-            case "still-fixed" -> surveys.withoutDeclined(ticket.id(), tickets.reportersOf(ticket));
+            case "still-fixed" -> surveys.withoutDeclined(ticket.id(), respondents.of(ticket, event));
             case "reopened" ->
                 event.cause() == ChangeReason.LOW_MARK
                         ? surveys.lastDissatisfied(ticket)

@@ -381,7 +381,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
 
     /**
      * Clears the resident's latest rating, so that {@link #rate} accepts another in the same transaction. The handover that a low
-     * rating caused ends. A ticket that it has reopened stays open until the next rating, and its assignee reads the words.
+     * rating caused ends. A ticket that it has reopened stays open until the next rating or {@link #undoReopening}, and its assignee reads the words.
      *
      * @param rated the ticket whose rating is meant; null for any
      * @param version that of the ticket when the button was sent, or {@link #LATEST_VERSION}

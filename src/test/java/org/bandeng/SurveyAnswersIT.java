@@ -1,13 +1,16 @@
 package org.bandeng;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
 import org.bandeng.community.DirectoryCache;
+import org.bandeng.community.StaffId;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Level;
+import org.bandeng.ticket.Resolution;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketStatus;
@@ -29,11 +32,18 @@ class SurveyAnswersIT extends TownStories {
             5/满意                               | 5 | CLOSED     | 您的话都记下了
             5/👍                                 | 5 | CLOSED     | 5 分
             5/没有/挺满意的                      | 5 | CLOSED     | 记到
+            5/不满意                             | 5 | CLOSED     | 转给工作人员
+            1/我以为周一最晚能修好               | 1 | DISPATCHED | 记
+            1/按错了，我要找人工                 |   | RESOLVED   | 工作人员
             5/改成满意                           | 4 | CLOSED     | 4 分
             2/还行吧                             | 2 | DISPATCHED | 记下了
             1/按错了 我以为1是最好               |   | RESOLVED   | 打个分
             1/按错了 我以为1是最好/5             | 5 | CLOSED     | 5 分
             1/没有/我以为一分是最高的            |   | RESOLVED   | 打个分
+            1/搞反了，我是满意的                 |   | RESOLVED   | 打个分
+            1/sorry, I thought 1 was the best    |   | RESOLVED   | 5
+            1/oops wrong button                  |   | RESOLVED   | 5
+            5/按错了，不想给5分                  |   | CLOSED     | 打个分
             1/点错了/2                           | 2 | DISPATCHED | 重新打开
             5/手滑了/1                           | 1 | DISPATCHED | 重新打开
             1/哎呀搞错了 我以为1分是最好 给5分   | 5 | CLOSED     | 5 分
@@ -44,6 +54,7 @@ class SurveyAnswersIT extends TownStories {
             """)
     void answersToASurvey(String messages, Integer score, TicketStatus status, String lastReply) {
         TicketNumber number = repaired();
+        StaffId repairer = ticket(number).assignee();
 
         String reply = "";
         for (String message : messages.split("/", -1)) {
@@ -56,6 +67,7 @@ class SurveyAnswersIT extends TownStories {
                 .isEqualTo(score);
         assertThat(ticket(number).status()).isEqualTo(status);
         assertThat(ticket(number).level()).isEqualTo(status.isOpen() ? Level.COMMUNITY : Level.COMPOUND);
+        assertThat(ticket(number).assignee()).isEqualTo(repairer);
     }
 
     @Test
@@ -84,6 +96,9 @@ class SurveyAnswersIT extends TownStories {
         assertThat(List.of(byHimself, byTheClerk))
                 .allMatch(number -> ticket(number).status() == TicketStatus.RESOLVED);
         assertThat(program.rows("select 1 from survey")).isEmpty();
+        clock.goOn(Duration.ofDays(4));
+        await().until(() -> ticket(byHimself).status() == TicketStatus.CLOSED);
+        assertThat(ticket(byHimself).outcome()).isEqualTo(Resolution.FIXED);
         assertThat(program.rows("select 1 from message where starts_with(choices, 'rate:')"))
                 .isEmpty();
     }

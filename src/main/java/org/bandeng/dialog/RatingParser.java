@@ -96,12 +96,14 @@ public final class RatingParser {
             TextPattern.compile("(?s)(?!.*[0-9]{4}).*(?:[按点打选看发搞弄][错反]|我(?:以为|当)|手滑|误会).*");
 
     /** The scale was misread: 我以为1是最好. */
-    private static final TextPattern MISREAD_SCALE =
-            TextPattern.compile("(?:以为|我?当).{0,3}(?<![0-9])[1-5一五][分星]?[才就]?(?:是|代表|表示|算)?(?:最|第一|满分|非常|很|不?满意)");
+    private static final TextPattern MISREAD_SCALE = TextPattern.compile(
+            "(?:以为|我当).{0,3}(?<![0-9周期拜第月十万])[1-5一五][分星]?[才就]?(?:是|代表|表示|算)?(?:最[好高差低棒]|第一|满分|[最很]?不?满意|非常不?满意)|(?i:thought (?:that )?(?:[15]|one|five)(?: stars?)? (?:was|is|meant|means) )");
 
     /** A wrong key. 搞错了 counts only alone, because it may go on to say what the repairer got wrong. */
     private static final TextPattern SLIP = TextPattern.compile(
-            "(?<!\\p{L})(?:哎呀|刚才?|我|是|不小心|分数?){0,3}(?:[按点选][错反]|手滑)[了啦]?(?!\\p{L})|^(?:哎呀|我|分数?|\\P{L}){0,4}[打看发搞弄][错反]了\\P{L}*$");
+            "(?<!\\p{L})(?:哎呀|刚才?|我|是|不小心|分数?){0,3}(?:[按点选][错反]|手滑)[了啦]?(?!\\p{L})|^(?:哎呀|我|分数?|\\P{L}){0,4}[打看发搞弄][错反]了(?:\\P{L}+我?是?[很挺]?满意的?)?\\P{L}*$|(?i:^\\P{L}*(?:(?:sorry|oops|I|pressed|tapped|hit|the)\\P{L}+){0,5}wrong (?:button|number|score|rating)\\P{L}*$)");
+
+    private static final TextPattern GOOD_SCORE_DENIED = TextPattern.compile("[不没]\\p{L}{0,3}(?:[3-5三四五]分|满分|满意)");
 
     private static final TextPattern REQUEST =
             TextPattern.compile("(?is)(?:打.?分|评个?[价分]|\\b(?:rate|rating)\\b)[^几多]{0,10}$");
@@ -123,6 +125,11 @@ public final class RatingParser {
      */
     public static boolean takesBack(String words, boolean justRated) {
         return MISREAD_SCALE.occursIn(words) || (justRated && SLIP.occursIn(words));
+    }
+
+    /** Returns whether the words refuse a good rating: 不想给5分. */
+    public static boolean deniesGoodScore(String words) {
+        return GOOD_SCORE_DENIED.occursIn(words);
     }
 
     /** Returns whether words that {@link #takesBack} a rating also name the new one. */

@@ -3,6 +3,7 @@ package org.bandeng.ticket;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -90,7 +91,11 @@ class Reassignments {
                 .filter(any ->
                         ticket.outcome() == Resolution.FIXED && ticket.level() == Level.COMPOUND && !ticket.urgent())
                 .filterWhen(any -> tickets.history(ticket)
-                        .all(event -> event.action() != TicketAction.REOPEN || event.cause() == ChangeReason.UNDONE))
+                        .filter(event -> event.cause() != ChangeReason.UNDONE)
+                        .map(TicketEvent::action)
+                        .collectList()
+                        .map(actions -> Collections.frequency(actions, TicketAction.REOPEN)
+                                <= Collections.frequency(actions, TicketAction.UNDO_REOPEN)))
                 .filterWhen(colleagues::isAvailable)
                 .map(resolver -> policy.returned(ticket, next))
                 .defaultIfEmpty(next);

@@ -17,6 +17,8 @@ public record Verdict(Clause said) {
     /** With more letters around it, 别再问了 is somebody else's or about something else. */
     private static final int AROUND_SET_PHRASE = 5;
 
+    private static final int HIGHEST_LOW_SCORE = 2;
+
     /** A refusal that names the survey: 别老让我评价了, 评分就免了吧. */
     private static final TextPattern REFUSES_SURVEY = TextPattern.compile(
             "(?:(?<![特分区个])别|不要|不用|不想|不愿|懒得|拒绝|跳过).{0,5}(?:评价|评分|打分|调查|问卷)|(?:评价|评分|打分|调查|问卷).{0,2}(?:免了|算了|不要|不用|别)");
@@ -95,6 +97,11 @@ public record Verdict(Clause said) {
     public boolean takesRatingBack() {
         return RatingParser.takesBack(said.text(), said.situation().isAskedBy("survey"))
                 && said.parts().stream().noneMatch(part -> part.isListed("not-fixed") || part.has(Cue.PERSISTS));
+    }
+
+    /** Returns whether the words would be a low rating: 不满意. */
+    public boolean isDissatisfied() {
+        return RatingParser.parse(said.text()).stream().anyMatch(score -> score <= HIGHEST_LOW_SCORE);
     }
 
     /** Returns whether the words say which rating is meant instead. */

@@ -3,6 +3,8 @@ package org.bandeng.interpreter.policy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.bandeng.dialog.RatingParser;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
@@ -10,6 +12,7 @@ import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.Verdict;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 
@@ -36,11 +39,24 @@ record RatingRules(Turn turn, Situation situation, Clause said, Decision decisio
         if (rated.isEmpty()
                 || !verdict.takesRatingBack()
                 || turn.startsReport()
+                || (!rated.get().isFinished() && RatingParser.deniesGoodScore(said.text()))
                 || (verdict.namesNewScore()
                         && decision.each(FollowUpCommand.Rate.class).anyMatch(rate -> rate.score() > 0))) {
             return decision;
         }
-        return Decision.of(new FollowUpCommand.Rate(rated.get(), 0, false, "", said.words()));
+        Command askAgain = new FollowUpCommand.Rate(rated.get(), 0, false, "", said.words());
+        return Decision.of(askAgain)
+                .withCommands(Stream.concat(
+                                Stream.of(askAgain),
+                                decision.commands().stream()
+                                        .filter(command -> isAboutSomethingElse(command, rated.get())))
+                        .toList());
+    }
+
+    private static boolean isAboutSomethingElse(Command command, KnownTicket rated) {
+        return command instanceof FollowUpCommand about
+                ? !about.ticket().equals(rated)
+                : command.is(GeneralCommand.RequestPerson.class, GeneralCommand.Ask.class, EmergencyCommand.class);
     }
 
     /** A low rating has reopened the ticket, so what follows the question 哪里没办好 has nothing left to urge. It is the comment. */

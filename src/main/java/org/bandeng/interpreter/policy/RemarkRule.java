@@ -39,7 +39,15 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
         if (asksAboutFinishedWork()) {
             return kept.withLast(GeneralCommand.PassOn.BESIDE_NOTE);
         }
-        return mayNotBeAboutTheRepair() ? kept.withLast(AS_REQUEST) : kept;
+        return mayNotBeAboutTheRepair() || contradictsGoodRating() ? kept.withLast(AS_REQUEST) : kept;
+    }
+
+    /** 不满意 after a 5 changes no rating, but the resident may have misread the scale, so a person asks them. */
+    private boolean contradictsGoodRating() {
+        return !turn.withStaff()
+                && !decision.has(FollowUpCommand.Rate.class)
+                && situation.reported().stream().anyMatch(ticket -> ticket.rated() && ticket.isFinished())
+                && new Verdict(said).isDissatisfied();
     }
 
     private Decision withRemark() {

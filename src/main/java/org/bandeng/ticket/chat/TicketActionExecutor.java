@@ -228,7 +228,10 @@ class TicketActionExecutor implements DialogActionExecutor {
 
     private Mono<Map<String, String>> retractRating(DialogAction.RetractRating action, MessageContext context) {
         return attempt(action.ticket(), "retracted", context, ticket -> surveys.retract(
-                        context.sender(), ticket.id(), ResidentActions.versionSeen(context), action.note())
+                        context.sender(),
+                        ticket.id(),
+                        ResidentActions.versionSeen(context),
+                        action.withoutNew() ? "" : action.note())
                 .flatMap(unrated -> action.withoutNew()
                         ? surveys.undoReopening(unrated).defaultIfEmpty(unrated)
                         : Mono.just(unrated)));

@@ -99,6 +99,11 @@ public record Verdict(Clause said) {
                 && said.parts().stream().noneMatch(part -> part.isListed("not-fixed") || part.has(Cue.PERSISTS));
     }
 
+    /** Returns whether the words deny that a good rating was given. */
+    public boolean deniesGoodScore() {
+        return RatingParser.deniesGoodScore(said.text());
+    }
+
     /** Returns whether the words would be a low rating: 不满意. */
     public boolean isDissatisfied() {
         return RatingParser.parse(said.text()).stream().anyMatch(score -> score <= HIGHEST_LOW_SCORE);

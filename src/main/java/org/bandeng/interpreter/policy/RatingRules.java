@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bandeng.dialog.RatingParser;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
@@ -39,7 +38,7 @@ record RatingRules(Turn turn, Situation situation, Clause said, Decision decisio
         if (rated.isEmpty()
                 || !verdict.takesRatingBack()
                 || turn.startsReport()
-                || (!rated.get().isFinished() && RatingParser.deniesGoodScore(said.text()))
+                || (!rated.get().isFinished() && verdict.deniesGoodScore())
                 || (verdict.namesNewScore()
                         && decision.each(FollowUpCommand.Rate.class).anyMatch(rate -> rate.score() > 0))) {
             return decision;

@@ -153,6 +153,18 @@ class LargeBodiesIT {
     }
 
     @Test
+    void aFireWithAPhotoIsTakenAmongTwentyUploads() {
+        List<List<String>> uploads = new ArrayList<>(Collections.nCopies(20, with(parts(1, "picture", picture))));
+        // It arrives last, when the queue is full.
+        uploads.add(with(parts(1, "picture", picture), List.of("-F", "text=7号楼1单元着火了", "--limit-rate", "8M")));
+
+        List<Curl.Answer> answers = client.atOnce(path("/r/t/{token}/words"), uploads, () -> {});
+
+        assertThat(answers.get(20).status()).isBetween(200, 399);
+        assertThat(client.visit("/inbox?view=all").body()).contains("7号楼1单元");
+    }
+
+    @Test
     void aChunkedUploadPastTheLimitIsRefused() throws IOException {
         List<String> thirtyParts = with(parts(30, "picture", file("part", "x".repeat(5_000_000))), CHUNKED);
 

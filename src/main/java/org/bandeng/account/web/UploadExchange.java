@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.codec.DecodingException;
 import org.springframework.core.io.buffer.DataBuffer;
@@ -14,6 +15,7 @@ import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.codec.multipart.DefaultPartHttpMessageReader;
 import org.springframework.http.codec.multipart.FilePart;
+import org.springframework.http.codec.multipart.FormFieldPart;
 import org.springframework.http.codec.multipart.Part;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
@@ -34,12 +36,14 @@ import reactor.core.scheduler.Schedulers;
  */
 final class UploadExchange extends ServerWebExchangeDecorator {
 
+    private final UploadLimits limits;
     private final Path folder;
     private final Mono<MultiValueMap<String, Part>> parts;
     private final List<Part> received = new CopyOnWriteArrayList<>();
 
     private UploadExchange(ServerWebExchange exchange, UploadLimits limits) throws IOException {
         super(exchange);
+        this.limits = limits;
         this.folder = Files.createTempDirectory("bandeng-upload-");
         DefaultPartHttpMessageReader reader = new DefaultPartHttpMessageReader();
         reader.setMaxInMemorySize(limits.maxInMemory());
@@ -63,7 +67,7 @@ final class UploadExchange extends ServerWebExchangeDecorator {
 
     private void receive(Part part) {
         received.add(part);
-        if (received.size() > UploadLimits.MAX_PARTS) {
+        if (received.size() > limits.maxParts()) {
             throw tooLarge();
         }
     }
@@ -77,6 +81,11 @@ final class UploadExchange extends ServerWebExchangeDecorator {
     Mono<Boolean> hasFile() {
         return parts.map(all ->
                 received.stream().anyMatch(part -> part instanceof FilePart file && Uploads.chosen(file) != null));
+    }
+
+    /** Returns the texts that have been read so far. */
+    Stream<FormFieldPart> fields() {
+        return received.stream().filter(FormFieldPart.class::isInstance).map(FormFieldPart.class::cast);
     }
 
     /** Spring would leave the files of an upload that was refused or broken off. The retry catches a file that it was just creating. */

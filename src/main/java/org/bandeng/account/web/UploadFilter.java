@@ -22,10 +22,12 @@ import reactor.core.publisher.Mono;
 class UploadFilter implements WebFilter {
 
     private final List<UploadPermission> permissions;
+    private final UrgentWords urgentWords;
     private final UploadQueue queue = new UploadQueue();
 
-    UploadFilter(List<UploadPermission> permissions) {
+    UploadFilter(List<UploadPermission> permissions, UrgentWords urgentWords) {
         this.permissions = List.copyOf(permissions);
+        this.urgentWords = urgentWords;
     }
 
     @Override
@@ -73,6 +75,17 @@ class UploadFilter implements WebFilter {
         String path = exchange.getRequest().getPath().value();
         boolean imports = path.startsWith(UploadLimits.REGISTER_PATH) || path.startsWith("/inbox/directory/");
         Mono<Void> work = Mono.defer(() -> chain.filter(exchange));
-        return exchange.hasFile().flatMap(file -> file && !imports ? queue.inTurn(work) : work);
+        return exchange.hasFile()
+                .flatMap(file ->
+                        file && !imports ? isAlarm(exchange).flatMap(alarm -> queue.inTurn(work, alarm)) : work);
+    }
+
+    /** Residents' forms call their words text, and those of staff call them words. */
+    private Mono<Boolean> isAlarm(UploadExchange exchange) {
+        return Flux.fromStream(exchange.fields())
+                .filter(field -> field.name().equals("text") || field.name().equals("words"))
+                .next()
+                .flatMap(field -> urgentWords.areUrgent(field.value()))
+                .defaultIfEmpty(false);
     }
 }

@@ -60,7 +60,7 @@ class UploadFilterTest {
     private static int statusOf(MockServerHttpRequest request) {
         ServerWebExchange exchange = MockServerWebExchange.from(request);
         try {
-            new UploadFilter(List.of(new ValidLink()))
+            new UploadFilter(List.of(new ValidLink()), words -> Mono.just(false))
                     .filter(exchange, passed -> {
                         passed.getResponse().setRawStatusCode(200);
                         return passed.getMultipartData().then();

@@ -30,12 +30,22 @@ class UploadQueueTest {
     void aFullQueueRefusesAtOnce() {
         start(12);
 
-        assertThatThrownBy(() -> queue.inTurn(Mono.empty()).block()).hasMessageContaining("429");
+        assertThatThrownBy(() -> queue.inTurn(Mono.empty(), false).block()).hasMessageContaining("429");
+    }
+
+    @Test
+    void anAlarmPassesAFullQueue() {
+        List<Disposable> uploads = start(12);
+        queue.inTurn(Mono.fromRunnable(() -> begun.add(119)), true).subscribe();
+
+        uploads.get(0).dispose();
+
+        assertThat(begun).containsExactly(0, 119, 1);
     }
 
     private List<Disposable> start(int count) {
         return IntStream.range(0, count)
-                .mapToObj(number -> queue.inTurn(Mono.<Void>never().doOnSubscribe(running -> begun.add(number)))
+                .mapToObj(number -> queue.inTurn(Mono.<Void>never().doOnSubscribe(running -> begun.add(number)), false)
                         .subscribe())
                 .toList();
     }

@@ -51,16 +51,16 @@ class RobotAlertJob {
                         clock.instant().plus(alert.emergency() ? settings.repeat() : Duration.ofDays(1))))
                 .then()
                 .doOnError(problem -> log.warn(
-                        "The group robot did not take an alert, trying again in a minute: {}", problem.getMessage()))
+                        "The group robot did not take an alert, trying again in 15 seconds: {}", problem.getMessage()))
                 .onErrorComplete();
     }
 
-    /** Claims the due alerts so that only one instance sends each. If sending fails, the claim expires after a minute. */
+    /** Claims the due alerts so that only one instance sends each. If sending fails, the claim expires after 15 seconds, just beyond the robot's timeout. */
     private Mono<List<Alert>> claim(List<Alert> alerts) {
         return sql.query(
                         String.class, """
                 with ended as (delete from robot_alert where alert <> all($1))
-                insert into robot_alert select id, $2 + interval '1 minute' from unnest($1) id
+                insert into robot_alert select id, $2 + interval '15 seconds' from unnest($1) id
                 where not exists (select 1 from robot_alert where alert = id and next_at > $2) limit $3
                 on conflict (alert) do update set next_at = excluded.next_at where robot_alert.next_at <= $2 returning alert""", alerts.stream().map(Alert::id).toList(), clock.instant(), ALERTS_PER_MESSAGE)
                 .collectList()

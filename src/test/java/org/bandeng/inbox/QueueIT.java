@@ -293,7 +293,7 @@ class QueueIT extends TownStories {
                 .count();
         await("the first try").until(announced, count -> count == 1);
         weChat.answers("/robot/send", 0, "ok");
-        clock.becomes(today() + "T09:02");
+        clock.goOn(Duration.ofSeconds(16));
         await("the second try")
                 .until(() -> program.rows("select 1 from robot_alert where next_at > '"
                                         + clock.instant().plusSeconds(120) + "'")

@@ -89,6 +89,16 @@ class TrueRecordsIT extends TownStories {
         assertThat(program.rows("select 1 from ticket")).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"查进度 %s", "查进度%s", "%s进度", "编号%s怎么样了？"})
+    void aQuestionByNumberIsAnsweredAndNotAdded(String question) {
+        TicketNumber number = auntLi.reports(LAMP);
+
+        assertThat(auntLi.says(question.formatted(number))).contains("等待接单");
+
+        assertThat(ticket(number).summary()).isEqualTo(LAMP);
+    }
+
     @Test
     void theSearchFindsAGistThatStaffWrote() throws Exception {
         TicketNumber number = auntLi.reports(LAMP);

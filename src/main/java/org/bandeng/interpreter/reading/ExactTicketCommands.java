@@ -194,7 +194,9 @@ public record ExactTicketCommands(Situation situation, Message message) {
 
     private Optional<Command> byNumber(boolean inDialog) {
         Matcher number = NUMBER.matcher(AnswerPatterns.normalize(message.text()));
-        if (!number.matches() || message.place().named() || situation.sender().withStaff()) {
+        boolean bare = number.matches() && !situation.sender().withStaff();
+        if (!(bare || (number.find(0) && asksForStatus(number)))
+                || message.place().named()) {
             return Optional.empty();
         }
         return situation
@@ -203,6 +205,19 @@ public record ExactTicketCommands(Situation situation, Message message) {
                 .or(() -> inDialog || situation.emergency() != null || isRoomOfReport()
                         ? Optional.empty()
                         : Optional.of(new GeneralCommand.LookUpTicket(number.group(1))));
+    }
+
+    /** Returns whether the words around the number ask for the status, as in 查进度 1010. */
+    private boolean asksForStatus(Matcher number) {
+        String text = AnswerPatterns.normalize(message.text());
+        String rest = text.substring(0, number.start()) + text.substring(number.end());
+        return situation.ticket(number.group(1)).isPresent()
+                && situation
+                        .scripts()
+                        .startedBy(rest)
+                        .filter(script ->
+                                situation.scripts().forEvent("progress").equals(Optional.of(script)))
+                        .isPresent();
     }
 
     /** 601 after a report is its flat. */

@@ -71,6 +71,20 @@ class SurveyAnswersIT extends TownStories {
     }
 
     @Test
+    void aFixIsUnconfirmedWhileItsOnlyRatingIsTakenBack() {
+        TicketNumber number = repaired();
+        auntLi.says("5");
+        aMomentPasses();
+
+        auntLi.says("按错了");
+        assertThat(ticket(number).outcome()).isEqualTo(Resolution.UNCONFIRMED);
+
+        aMomentPasses();
+        auntLi.says("4");
+        assertThat(ticket(number).outcome()).isEqualTo(Resolution.FIXED);
+    }
+
+    @Test
     void aReturnedJobGetsNoMoreTimeThanTheFirst() {
         TicketNumber number = repaired();
         clock.goOn(Duration.ofDays(1));

@@ -58,7 +58,7 @@ public enum ChangeReason implements Coded {
     COMPLAINT,
     /** The assignee writes to the resident. */
     MESSAGE,
-    /** The resident has corrected the low rating that reopened it. */
+    /** A resident has corrected their rating, or taken it back. */
     MARK_CORRECTED,
     /** One side has named a time for the visit. */
     VISIT_PROPOSED,

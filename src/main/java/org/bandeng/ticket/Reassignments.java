@@ -88,8 +88,9 @@ class Reassignments {
     /** The first time that a repair has not held, the higher office oversees it, and whoever made it looks again. */
     private Mono<Assignment> withResolver(Ticket ticket, Assignment next, AssignmentPolicy policy) {
         return Mono.justOrEmpty(ticket.assignee())
-                .filter(any ->
-                        ticket.outcome() == Resolution.FIXED && ticket.level() == Level.COMPOUND && !ticket.urgent())
+                .filter(any -> (ticket.outcome() == Resolution.FIXED || ticket.outcome() == Resolution.UNCONFIRMED)
+                        && ticket.level() == Level.COMPOUND
+                        && !ticket.urgent())
                 .filterWhen(any -> tickets.history(ticket)
                         .filter(event -> event.cause() != ChangeReason.UNDONE)
                         .map(TicketEvent::action)

@@ -232,9 +232,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                         ticket.id(),
                         ResidentActions.versionSeen(context),
                         action.withoutNew() ? "" : action.note())
-                .flatMap(unrated -> action.withoutNew()
-                        ? surveys.undoReopening(unrated).defaultIfEmpty(unrated)
-                        : Mono.just(unrated)));
+                .flatMap(unrated -> action.withoutNew() ? surveys.leaveUnrated(unrated) : Mono.just(unrated)));
     }
 
     private Mono<Map<String, String>> merge(DialogAction.Merge action, MessageContext context) {

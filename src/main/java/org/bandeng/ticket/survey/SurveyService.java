@@ -34,6 +34,7 @@ import org.bandeng.ticket.TicketListener;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.TicketStatus;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Service;
@@ -347,8 +348,25 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
                 .defaultIfEmpty(new RatingResult(false, false));
     }
 
+    /** Undoes what a retracted rating has caused, because its author may never give another: a reopening, or the confirmation of the fix. */
+    public Mono<Ticket> leaveUnrated(Ticket ticket) {
+        return undoReopening(ticket)
+                .switchIfEmpty(Mono.defer(() -> tally(ticket)).flatMap(tally -> {
+                    boolean unconfirmed = ticket.status() == TicketStatus.CLOSED
+                            && ticket.outcome() == Resolution.FIXED
+                            && tally.fixed() == 0;
+                    TicketCommand note = TicketCommand.of(TicketAction.NOTE, Actor.SYSTEM, "")
+                            .because(ChangeReason.MARK_CORRECTED)
+                            .withOutcome(unconfirmed ? Resolution.UNCONFIRMED : null)
+                            .inPrivate();
+                    return ticket.allows(TicketAction.NOTE)
+                            ? ticketService.getObject().change(ticket.number(), note)
+                            : Mono.just(ticket);
+                }));
+    }
+
     /** Makes a ticket resolved again if the ratings that reopened it no longer stand; otherwise returns empty. */
-    public Mono<Ticket> undoReopening(Ticket reopened) {
+    private Mono<Ticket> undoReopening(Ticket reopened) {
         return tally(reopened).flatMap(tally -> ticketService.getObject().undoReopening(reopened.number(), tally));
     }
 
@@ -381,7 +399,7 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
 
     /**
      * Clears the resident's latest rating, so that {@link #rate} accepts another in the same transaction. The handover that a low
-     * rating caused ends. A ticket that it has reopened stays open until the next rating or {@link #undoReopening}, and its assignee reads the words.
+     * rating caused ends. A ticket that it has reopened stays open until the next rating or {@link #leaveUnrated}, and its assignee reads the words.
      *
      * @param rated the ticket whose rating is meant; null for any
      * @param version that of the ticket when the button was sent, or {@link #LATEST_VERSION}

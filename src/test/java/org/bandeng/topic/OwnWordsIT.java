@@ -61,6 +61,30 @@ class OwnWordsIT extends TownStories {
         assertThat(publicText(topic)).contains("收到 0 票");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            木头的好，铁的冬天没法坐      | “换成木椅”，对吗
+            投票/木头的好，铁的冬天没法坐 | “换成木椅”，对吗
+            投票/不换                     | “不换”，对吗
+            投票/2/3                      | 您选的是：不换
+            """)
+    void wordsFindTheirPollAmongTwo(String messages, String reply) throws Exception {
+        TestResident li = livingAt("5号楼1单元101");
+        sends(TOPICS, "", "title=椅子换不换", "place=5号楼", OPTIONS);
+        hears(li, "椅子换不换");
+        sends(TOPICS, "", "title=花廊装充电桩", "place=5号楼", "options=赞成\n反对");
+        hears(li, "花廊装充电桩");
+
+        String last = "";
+        for (String message : messages.split("/", -1)) {
+            last = li.says(message);
+        }
+
+        assertThat(last).contains("椅子换不换", reply);
+        assertThat(program.rows("select 1 from ticket")).isEmpty();
+        assertThat(page("/inbox/residents/" + idOf(li)).text()).doesNotContain("木头的好", "对吗", "您选的是");
+    }
+
     @Test
     void aGuessedVoteCountsOnceItIsConfirmed() throws Exception {
         TestResident li = livingAt("5号楼1单元101");

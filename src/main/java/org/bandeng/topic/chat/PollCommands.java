@@ -41,6 +41,9 @@ class PollCommands implements ChatFeature {
 
     static final String ADDRESS = "poll-address";
 
+    /** Asks which of several polls is meant. Its subject is the topic of the first. */
+    static final String WHICH = "poll-choose";
+
     /** Takes the answer to "this option, right?". */
     static final String CONFIRM = "poll-confirm";
 
@@ -96,7 +99,9 @@ class PollCommands implements ChatFeature {
                                 ? Mono.empty()
                                 : Mono.just(Notice.of(context.home() == null ? "poll-none-without-home" : "poll-none"));
                     case 1 -> ask(all.get(0), context);
-                    default -> Mono.just(Notice.of("topic-list").asking(TopicCommands.choice(all)));
+                    default ->
+                        Mono.just(Notice.of("topic-list")
+                                .asking(TopicCommands.choice(WHICH, all.get(0).id(), all)));
                 });
     }
 

@@ -74,6 +74,7 @@ class TopicCommands implements ChatFeature {
                         CONFIDENTIAL),
                 ChatCommand.exact("topic-number", ChatCommand.Reader.matching("议题\\s*([0-9]{1,9})"), this::show),
                 ChatCommand.of("topic", this::show),
+                ChatCommand.of(PollCommands.WHICH, this::show, CONFIDENTIAL),
                 ChatCommand.of(
                         TopicNotifications.POSTER,
                         (arguments, context) -> show(arguments.number(), context),
@@ -124,12 +125,12 @@ class TopicCommands implements ChatFeature {
                 .flatMap(all -> switch (all.size()) {
                     case 0 -> Mono.just(Notice.of("topic-none"));
                     case 1 -> show(all.get(0), context);
-                    default -> Mono.just(Notice.of("topic-list").asking(choice(all)));
+                    default -> Mono.just(Notice.of("topic-list").asking(choice("topic", 0, all)));
                 });
     }
 
-    static ChatQuestion choice(List<Topic> topics) {
-        return ChatQuestion.choice("topic", 0)
+    static ChatQuestion choice(String command, long subject, List<Topic> topics) {
+        return ChatQuestion.choice(command, subject)
                 .withOptions(topics.stream()
                         .map(topic -> ChatQuestion.Option.of(topic.id(), topic.title()))
                         .toList())

@@ -2,6 +2,7 @@ package org.bandeng.topic.chat;
 
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageContext;
@@ -19,6 +20,7 @@ import org.bandeng.topic.TopicEntry;
 import org.bandeng.topic.TopicNotifications;
 import org.bandeng.topic.TopicRepository;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Makes every message of a topic, a poll or a mediation a subject, and finds the topic that words after it belong to. */
@@ -40,6 +42,7 @@ class TopicSubjects implements ChatFeature {
                                 TopicNotifications.COMMENT,
                                 TopicNotifications.NEWS,
                                 TopicCommands.OPINION,
+                                PollCommands.WHICH,
                                 "topic-rating",
                                 MeetingReplyCommands.ATTENDANCE,
                                 PartyStatements.STATEMENT,
@@ -70,7 +73,25 @@ class TopicSubjects implements ChatFeature {
     }
 
     private Mono<Notice> take(Topic topic, String words, MessageContext context) {
-        return topic.closed() ? statements.take(topic, words, context) : remarks.take(topic, words, context);
+        return topic.closed()
+                ? statements.take(topic, words, context)
+                : meant(topic, words, context).flatMap(meant -> remarks.take(meant, words, context));
+    }
+
+    /** After a poll, words may answer another that is open too. Only its own topic sees that they show a vote, and keeps them secret. */
+    private Mono<Topic> meant(Topic last, String words, MessageContext context) {
+        Flux<Topic> candidates =
+                topics.concerning(context.resident()).filter(Topic::isPublic).startWith(last);
+        Flux<Poll> open =
+                polls.openOf(last.id()).flatMapMany(any -> candidates).concatMap(topic -> polls.openOf(topic.id()));
+        return open.collectList()
+                .flatMap(all -> Mono.justOrEmpty(Stream.<Predicate<TopicAnswer>>of(
+                                TopicAnswer::namesOption, TopicAnswer::isOnTopic)
+                        .flatMap(fits -> all.stream()
+                                .filter(poll -> fits.test(new TopicAnswer(TopicNotifications.questionOf(poll), words))))
+                        .findFirst()))
+                .flatMap(poll -> topics.find(poll.topicId()))
+                .defaultIfEmpty(last);
     }
 
     /** Without a subject, a question must name the topic, and the office's documents come first. */

@@ -33,6 +33,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /** Lists, shows, adds, replaces and deletes documents. */
@@ -46,6 +47,9 @@ class DocumentController {
 
     private final DocumentService documents;
     private final ImportLimiter imports;
+
+    /** Documents wait in this queue, which drops one whose sender gives up. A thread that waited for it would keep its bytes. */
+    private final Scheduler reading = Schedulers.newBoundedElastic(1, 1_000, "documents");
 
     /**
      * A question and what the bot would quote.
@@ -143,18 +147,18 @@ class DocumentController {
         return Excerpt.start(line, LONGEST_TITLE);
     }
 
-    private static Mono<DocumentText> content(Form form, @Nullable FilePart file) {
+    private Mono<DocumentText> content(Form form, @Nullable FilePart file) {
         if (file == null) {
             // The form's own getters would remove the tabs and tags that make a table.
             String pasted = Objects.requireNonNullElse(form.fields().getFirst("content"), "");
             return Mono.just(pasted)
                     .map(text -> form.has("reviewed") ? DocumentReader.readReviewed(text) : DocumentReader.read(text))
                     .map(text -> new DocumentText(text, List.of()))
-                    .subscribeOn(Schedulers.boundedElastic());
+                    .subscribeOn(reading);
         }
         return Uploads.read(file, DocumentReader.MAX_FILE_BYTES)
                 .onErrorResume(DataBufferLimitException.class, large -> ValidationException.error("document-too-large"))
-                .publishOn(Schedulers.boundedElastic())
+                .publishOn(reading)
                 .map(bytes -> DocumentReader.read(file.filename(), bytes));
     }
 

@@ -207,6 +207,8 @@ status-accepted: 已接单
 status-in-progress: 处理中
 status-waiting: 等待中
 status-resolved: 已办结，等您评价
+# 给同事和公开数据看的，不请他们评价。
+status-resolved-plain: 已办结
 status-fixed: 已解决
 status-explained: 已说明原因
 status-unconfirmed: 已结束，未确认

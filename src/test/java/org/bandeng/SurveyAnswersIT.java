@@ -85,6 +85,18 @@ class SurveyAnswersIT extends TownStories {
     }
 
     @Test
+    void theRepairerOfAnUndoneReopeningIsNotAskedToRate() {
+        repaired();
+        auntLi.says("1");
+        hears(fitterZhao, "重新办");
+        aMomentPasses();
+
+        auntLi.says("按错了");
+
+        hears(fitterZhao, "已办结，您不用办了");
+    }
+
+    @Test
     void aReturnedJobGetsNoMoreTimeThanTheFirst() {
         TicketNumber number = repaired();
         clock.goOn(Duration.ofDays(1));

@@ -18,7 +18,6 @@ import org.bandeng.community.Position;
 import org.bandeng.dialog.Script;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.chat.TicketFormatter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -77,9 +76,7 @@ public class OpenDataMapper {
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         row.put("service_request_id", ticket.number().toString());
         row.put("status", isOpen(ticket) ? "open" : "closed");
-        row.put(
-                "status_notes",
-                ticket.status() == TicketStatus.RESOLVED ? "已办结" : TicketFormatter.status(ticket, dialogs.notices()));
+        row.put("status_notes", TicketFormatter.plainStatus(ticket, dialogs.notices()));
         row.put("service_name", ticket.title());
         row.put("service_code", ticket.category());
         row.put(

@@ -69,6 +69,13 @@ public class TicketFormatter {
         return texts.render("status-" + statusCode(ticket), Map.of());
     }
 
+    /** Returns the status text for staff and the public. Unlike a reporter, they are not asked to rate a resolved ticket. */
+    public static String plainStatus(Ticket ticket, NotificationTexts texts) {
+        return ticket.status() == TicketStatus.RESOLVED
+                ? texts.render("status-resolved-plain", Map.of())
+                : status(ticket, texts);
+    }
+
     static String statusCode(Ticket ticket) {
         Resolution resolution = ticket.outcome();
         return ticket.status() == TicketStatus.CLOSED && resolution != null

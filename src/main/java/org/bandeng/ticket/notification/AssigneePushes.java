@@ -156,7 +156,7 @@ class AssigneePushes {
             facts.put("number", push.duplicate);
         }
         facts.put("text", formatter.visit(ticket, dialogs.notices()));
-        facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
+        facts.put("ticket.status", TicketFormatter.plainStatus(ticket, dialogs.notices()));
         facts.put("summary", ticket.shortSummary());
         facts.put("time", formatter.timestamp(push.event.at()));
         facts.put("note", note(push));

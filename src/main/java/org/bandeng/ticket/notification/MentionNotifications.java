@@ -79,7 +79,7 @@ class MentionNotifications implements TicketListener {
     private OutgoingMessage message(ResidentId resident, String caller, Ticket ticket, String note, TicketEvent event) {
         Map<String, String> facts = new HashMap<>(formatter.notificationVariables(ticket));
         facts.put("staff.name", caller);
-        facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
+        facts.put("ticket.status", TicketFormatter.plainStatus(ticket, dialogs.notices()));
         facts.put("note", note);
         facts.put("time", formatter.timestamp(event.at()));
         return OutgoingMessage.ofEvent(

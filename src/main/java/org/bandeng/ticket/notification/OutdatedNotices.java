@@ -129,7 +129,7 @@ class OutdatedNotices implements TicketNoticeReview {
 
     private Map<String, String> presentFacts(WaitingNotice notice, Ticket then, Ticket seen) {
         Map<String, String> facts = new HashMap<>(formatterFor(notice).notificationVariables(seen));
-        facts.put("ticket.status", TicketFormatter.status(seen, dialogs.notices()));
+        facts.put("ticket.status", statusFor(notice, seen));
         if (then.placeText().equals(seen.placeText()) && then.place() == null) {
             // An alarm keeps the address that stands in for its place.
             facts.remove(NoticeTemplates.PLACE);
@@ -206,7 +206,7 @@ class OutdatedNotices implements TicketNoticeReview {
         NotificationTexts texts = dialogs.notices();
         StaffId colleague = colleagueOf(dropped);
         Map<String, String> facts = formatterFor(dropped).notificationVariables(seen);
-        facts.put("ticket.status", TicketFormatter.status(seen, texts));
+        facts.put("ticket.status", statusFor(dropped, seen));
         facts.put("note", formatterFor(dropped).statusWithDeadline(seen, texts));
         facts.put("text", visitAfter(dropped, seen));
         facts.put("time", formatter.timestamp(clock.instant()));
@@ -302,6 +302,12 @@ class OutdatedNotices implements TicketNoticeReview {
 
     private TicketFormatter formatterFor(WaitingNotice notice) {
         return colleagueOf(notice) == null ? formatter.forResidents() : formatter;
+    }
+
+    private String statusFor(WaitingNotice notice, Ticket ticket) {
+        return colleagueOf(notice) == null
+                ? TicketFormatter.status(ticket, dialogs.notices())
+                : TicketFormatter.plainStatus(ticket, dialogs.notices());
     }
 
     private static @Nullable StaffId colleagueOf(WaitingNotice notice) {

@@ -62,7 +62,7 @@ class SummaryPushes {
                 .with("count", tickets.size())
                 .with("list", lines(releases ? "summary-passed-on" : "summary-offered", tickets))
                 .with("summary", first.title())
-                .with("ticket.status", TicketFormatter.status(first, dialogs.notices()))
+                .with("ticket.status", TicketFormatter.plainStatus(first, dialogs.notices()))
                 .with("staff.name", first.office())
                 .expiringAt(releases ? null : dueAt(tickets.get(tickets.size() - 1)));
         for (Map.Entry<String, String> fact :

@@ -57,7 +57,7 @@ class OwnerNews {
     /** A colleague who is the blocked driver gets nothing of the owner's in their chat. */
     private Mono<Void> push(StaffMember member, Ticket ticket, String news, @Nullable ResidentId quoted) {
         Map<String, String> facts = formatter.notificationVariables(ticket);
-        facts.put("ticket.status", TicketFormatter.status(ticket, dialogs.notices()));
+        facts.put("ticket.status", TicketFormatter.plainStatus(ticket, dialogs.notices()));
         facts.put("time", formatter.timestamp(clock.instant()));
         facts.put("note", news);
         if (quoted != null) {

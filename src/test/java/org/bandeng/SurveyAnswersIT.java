@@ -40,6 +40,14 @@ class SurveyAnswersIT extends TownStories {
             1/按错了 我以为1是最好               |   | RESOLVED   | 打个分
             1/按错了 我以为1是最好/5             | 5 | CLOSED     | 5 分
             1/没有/我以为一分是最高的            |   | RESOLVED   | 打个分
+            1/按错了/我以为1分是最高的           |   | RESOLVED   | 打个分
+            1/按错了/我以为1是最好               |   | RESOLVED   | 打个分
+            1/按错了/我以为1是最好/5             | 5 | CLOSED     | 5 分
+            5/按错了/我以为5分是最差的           |   | CLOSED     | 打个分
+            1/按错了/我以为1是最好 给4分         | 4 | CLOSED     | 4 分
+            我以为1是最好                        |   | RESOLVED   | 打个分
+            查进度/1/按错了 我以为1是最好        |   | RESOLVED   | 打个分
+            查进度/1/1                           | 1 | DISPATCHED | 重新打开
             1/搞反了，我是满意的                 |   | RESOLVED   | 打个分
             1/sorry, I thought 1 was the best    |   | RESOLVED   | 5
             1/oops wrong button                  |   | RESOLVED   | 5
@@ -68,6 +76,28 @@ class SurveyAnswersIT extends TownStories {
         assertThat(ticket(number).status()).isEqualTo(status);
         assertThat(ticket(number).level()).isEqualTo(status.isOpen() ? Level.COMMUNITY : Level.COMPOUND);
         assertThat(ticket(number).assignee()).isEqualTo(repairer);
+    }
+
+    @Test
+    void aMisreadScaleLeavesTheRatingOfAnEarlierTicket() {
+        repaired();
+        auntLi.says("4");
+        auntLi.says("没有");
+        TicketNumber second = auntLi.reports("6号楼1单元楼道灯坏了");
+        resolves(second);
+        await().until(() -> program.rows("select 1 from message where starts_with(choices, 'rate:')")
+                        .size()
+                == 2);
+
+        for (String message : List.of("1", "按错了", "我以为1分是最高的")) {
+            aMomentPasses();
+            auntLi.says(message);
+        }
+
+        assertThat(program.rows("select score::int from survey order by ticket_id"))
+                .extracting(row -> row.get("score"))
+                .containsExactly(4, null);
+        assertThat(ticket(second).status()).isEqualTo(TicketStatus.RESOLVED);
     }
 
     @Test

@@ -32,9 +32,7 @@ record RatingRules(Turn turn, Situation situation, Clause said, Decision decisio
     /** A rating that its author disowns must not stand, whatever was guessed. Unless they name the new one, the survey asks for it. */
     Decision takenBack() {
         Verdict verdict = new Verdict(said);
-        Optional<KnownTicket> rated = situation.reported().stream()
-                .filter(ticket -> ticket.rated() && ticket.surveyed() == null)
-                .min(Comparator.comparing(KnownTicket::told));
+        Optional<KnownTicket> rated = ticketOfRating();
         if (rated.isEmpty()
                 || !verdict.takesRatingBack()
                 || turn.startsReport()
@@ -50,6 +48,18 @@ record RatingRules(Turn turn, Situation situation, Clause said, Decision decisio
                                 decision.commands().stream()
                                         .filter(command -> isAboutSomethingElse(command, rated.get())))
                         .toList());
+    }
+
+    /** Without a rating to take back, the 1 in 我以为1分是最高的 must not become one. */
+    private Optional<KnownTicket> ticketOfRating() {
+        boolean askedForScore = situation.isAskedBy("survey")
+                && situation.isAsking(asked -> asked.type().equals("rating"));
+        return situation.reported().stream()
+                .filter(ticket -> ticket.surveyed() == null ? ticket.rated() && !askedForScore : askedForScore)
+                .min(Comparator.comparing(KnownTicket::told))
+                .or(() -> decision.each(FollowUpCommand.Rate.class)
+                        .map(FollowUpCommand.Rate::ticket)
+                        .findFirst());
     }
 
     private static boolean isAboutSomethingElse(Command command, KnownTicket rated) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.codec.DecodingException;
 import org.springframework.core.io.buffer.DataBuffer;
@@ -37,18 +38,23 @@ import reactor.core.scheduler.Schedulers;
 final class UploadExchange extends ServerWebExchangeDecorator {
 
     private final UploadLimits limits;
-    private final Path folder;
+    private final @Nullable Path folder;
     private final Mono<MultiValueMap<String, Part>> parts;
     private final List<Part> received = new CopyOnWriteArrayList<>();
 
-    private UploadExchange(ServerWebExchange exchange, UploadLimits limits) throws IOException {
+    private UploadExchange(ServerWebExchange exchange, UploadLimits limits, Path temporary) throws IOException {
         super(exchange);
         this.limits = limits;
-        this.folder = Files.createTempDirectory("bandeng-upload-");
+        // Words without a photo need no folder, so a full disk cannot stop them.
+        long length = exchange.getRequest().getHeaders().getContentLength();
+        boolean fitsMemory = length >= 0 && length <= limits.maxInMemory();
+        this.folder = fitsMemory ? null : Files.createTempDirectory(temporary, "bandeng-upload-");
         DefaultPartHttpMessageReader reader = new DefaultPartHttpMessageReader();
         reader.setMaxInMemorySize(limits.maxInMemory());
         reader.setMaxDiskUsagePerPart(limits.maxBytes());
-        reader.setFileStorageDirectory(folder);
+        if (folder != null) {
+            reader.setFileStorageDirectory(folder);
+        }
         LimitedRequest request = new LimitedRequest(exchange.getRequest(), limits);
         this.parts = reader.read(ResolvableType.forClass(Part.class), request, Map.of())
                 .takeUntilOther(request.failure.asMono())
@@ -60,9 +66,10 @@ final class UploadExchange extends ServerWebExchangeDecorator {
                 .cache();
     }
 
-    /** Returns an exchange with a temporary folder of its own, which {@link #deleteFiles} removes. */
-    static Mono<UploadExchange> open(ServerWebExchange exchange, UploadLimits limits) {
-        return Mono.fromCallable(() -> new UploadExchange(exchange, limits)).subscribeOn(Schedulers.boundedElastic());
+    /** A large upload gets a folder of its own inside {@code temporary}, which {@link #deleteFiles} removes. */
+    static Mono<UploadExchange> open(ServerWebExchange exchange, UploadLimits limits, Path temporary) {
+        return Mono.fromCallable(() -> new UploadExchange(exchange, limits, temporary))
+                .subscribeOn(Schedulers.boundedElastic());
     }
 
     private void receive(Part part) {

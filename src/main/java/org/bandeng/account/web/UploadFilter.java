@@ -1,5 +1,6 @@
 package org.bandeng.account.web;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -21,6 +22,8 @@ import reactor.core.publisher.Mono;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class UploadFilter implements WebFilter {
 
+    private static final Path TEMPORARY = Path.of(System.getProperty("java.io.tmpdir"));
+
     private final List<UploadPermission> permissions;
     private final UrgentWords urgentWords;
     private final UploadQueue queue = new UploadQueue();
@@ -41,7 +44,7 @@ class UploadFilter implements WebFilter {
             return Mono.error(new ResponseStatusException(HttpStatus.CONTENT_TOO_LARGE));
         }
         Mono<Void> upload = Mono.usingWhen(
-                UploadExchange.open(exchange, limits),
+                UploadExchange.open(exchange, limits, TEMPORARY),
                 withParts -> handle(withParts, chain),
                 UploadExchange::deleteFiles);
         String path = exchange.getRequest().getPath().value();

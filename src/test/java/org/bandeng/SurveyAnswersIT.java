@@ -48,6 +48,13 @@ class SurveyAnswersIT extends TownStories {
             我以为1是最好                        |   | RESOLVED   | 打个分
             查进度/1/按错了 我以为1是最好        |   | RESOLVED   | 打个分
             查进度/1/1                           | 1 | DISPATCHED | 重新打开
+            1/按错了，我没有不满意               |   | RESOLVED   | 打个分
+            1/按错了 不知道1是不满意             |   | RESOLVED   | 打个分
+            1/我以为1是最好，不是不满意          |   | RESOLVED   | 打个分
+            1/我以为1是很好                      |   | RESOLVED   | 打个分
+            1/我以为1是非常好                    |   | RESOLVED   | 打个分
+            2/按错了，我就是不满意               | 2 | DISPATCHED | 重新打开
+            1/不知道周一是不是有人来             | 1 | DISPATCHED | 工作人员
             1/搞反了，我是满意的                 |   | RESOLVED   | 打个分
             1/sorry, I thought 1 was the best    |   | RESOLVED   | 5
             1/oops wrong button                  |   | RESOLVED   | 5
@@ -76,6 +83,25 @@ class SurveyAnswersIT extends TownStories {
         assertThat(ticket(number).status()).isEqualTo(status);
         assertThat(ticket(number).level()).isEqualTo(status.isOpen() ? Level.COMMUNITY : Level.COMPOUND);
         assertThat(ticket(number).assignee()).isEqualTo(repairer);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | 按错了，麻烦师傅把梯子拿走 | 1
+            5 | 按错了，麻烦师傅把梯子拿走 | 1
+            1 | 按错了 我以为1分是最高的   | 0
+            """)
+    void theTicketKeepsWhatIsSaidBesideASlip(String rating, String words, int kept) {
+        repaired();
+        auntLi.says(rating);
+        aMomentPasses();
+
+        auntLi.says(words);
+
+        assertThat(program.rows("select note from ticket_event"))
+                .filteredOn(row -> words.equals(row.get("note")))
+                .hasSize(kept);
+        assertThat(program.rows("select 1 from survey where score is not null")).isEmpty();
     }
 
     @Test

@@ -97,13 +97,18 @@ public final class RatingParser {
 
     /** The scale was misread: 我以为1是最好. */
     private static final TextPattern MISREAD_SCALE = TextPattern.compile(
-            "(?:以为|我当).{0,3}(?<![0-9周期拜第月十万])[1-5一五][分星]?[才就]?(?:是|代表|表示|算)?(?:最[好高差低棒]|第一|满分|[最很]?不?满意|非常不?满意)|(?i:thought (?:that )?(?:[15]|one|five)(?: stars?)? (?:was|is|meant|means) )");
+            "(?:以为|我当|不知道).{0,3}(?<![0-9周期拜第月十万])[1-5一五][分星]?[才就]?(?:是|代表|表示|算)?(?:最[好高差低棒]|第一|满分|最?不?满意|(?:很|非常)(?:不?满意|不?好|[差棒]))|(?i:thought (?:that )?(?:[15]|one|five)(?: stars?)? (?:was|is|meant|means) )");
 
     /** A wrong key. 搞错了 counts only alone, because it may go on to say what the repairer got wrong. */
     private static final TextPattern SLIP = TextPattern.compile(
             "(?<!\\p{L})(?:哎呀|刚才?|我|是|不小心|分数?){0,3}(?:[按点选][错反]|手滑)[了啦]?(?!\\p{L})|^(?:哎呀|我|分数?|\\P{L}){0,4}[打看发搞弄][错反]了(?:\\P{L}+我?是?[很挺]?满意的?)?\\P{L}*$|(?i:^\\P{L}*(?:(?:sorry|oops|I|pressed|tapped|hit|the)\\P{L}+){0,5}wrong (?:button|number|score|rating)\\P{L}*$)");
 
-    private static final TextPattern GOOD_SCORE_DENIED = TextPattern.compile("[不没]\\p{L}{0,3}(?:[3-5三四五]分|满分|满意)");
+    /** The letters that may stand around a slip without adding anything, as 我 and 的 do in 我以为1是最好的. */
+    private static final int AROUND_SLIP = 2;
+
+    /** The 不满意 in 没有不满意 or in 1是不满意 denies nothing. */
+    private static final TextPattern GOOD_SCORE_DENIED =
+            TextPattern.compile("(?<!没|没有|不是|[1一]是|[1一]分是)[不没][\\p{L}&&[^不]]{0,3}(?:[3-5三四五]分|满分|满意)");
 
     private static final TextPattern REQUEST =
             TextPattern.compile("(?is)(?:打.?分|评个?[价分]|\\b(?:rate|rating)\\b)[^几多]{0,10}$");
@@ -125,6 +130,12 @@ public final class RatingParser {
      */
     public static boolean takesBack(String words, boolean justRated) {
         return MISREAD_SCALE.occursIn(words) || (justRated && SLIP.occursIn(words));
+    }
+
+    /** Returns whether the words say nothing that a repairer must read, because they only take a rating back. */
+    public static boolean onlyTakesBack(String words) {
+        String rest = SLIP.replaceAll(MISREAD_SCALE.replaceAll(words, ""), "");
+        return rest.codePoints().filter(Character::isLetter).count() <= AROUND_SLIP;
     }
 
     /** Returns whether the words refuse a good rating: 不想给5分. */
@@ -150,7 +161,8 @@ public final class RatingParser {
      * @param justRated whether the last message was a rating; only then is the 3 in 错了 是3 a score and not a building
      */
     public static Optional<String> correction(String words, boolean justRated) {
-        return Optional.of(CORRECTION.matcher(words.strip()))
+        return Optional.of(
+                        CORRECTION.matcher(MISREAD_SCALE.replaceAll(words, "").strip()))
                 .filter(found -> found.matches() && (justRated || found.group("digit") == null))
                 .map(found -> found.group("score"))
                 .filter(score -> parse(score).isPresent());

@@ -24,6 +24,7 @@ import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.Input;
+import org.bandeng.dialog.RatingParser;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Confidentiality;
@@ -232,7 +233,14 @@ class TicketActionExecutor implements DialogActionExecutor {
                         ticket.id(),
                         ResidentActions.versionSeen(context),
                         action.withoutNew() ? "" : action.note())
-                .flatMap(unrated -> action.withoutNew() ? surveys.leaveUnrated(unrated) : Mono.just(unrated)));
+                .flatMap(unrated ->
+                        action.withoutNew() ? leaveUnrated(unrated, action.note(), context) : Mono.just(unrated)));
+    }
+
+    private Mono<Ticket> leaveUnrated(Ticket ticket, String words, MessageContext context) {
+        return surveys.leaveUnrated(ticket)
+                .delayUntil(unrated ->
+                        RatingParser.onlyTakesBack(words) ? Mono.empty() : addWords(unrated, words, context));
     }
 
     private Mono<Map<String, String>> merge(DialogAction.Merge action, MessageContext context) {

@@ -152,10 +152,13 @@ public record TopicAnswer(OptionReader reader, String text) {
 
     /** Returns whether the words take a side, or repeat a word of the question or of a poll's option. */
     public boolean namesMatter() {
-        ChatQuestion question = reader.question();
-        return takesSide()
-                || SharedCharacters.sharedWords(OptionReader.withoutGeneralWords(text), question.context()) > 0
-                || namesOption();
+        return takesSide() || wordsOfQuestion() > 0 || namesOption();
+    }
+
+    /** Counts the words of the question that are repeated. */
+    public long wordsOfQuestion() {
+        return SharedCharacters.sharedWords(
+                OptionReader.withoutGeneralWords(text), reader.question().context());
     }
 
     /** Returns whether the words repeat a word of a poll's option, or pick its number. */

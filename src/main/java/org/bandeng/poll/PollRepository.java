@@ -96,7 +96,8 @@ public class PollRepository implements PersonalDataStore, ParticipationSource {
     Mono<Voter> voter(Poll poll, String household, @Nullable ResidentId resident) {
         return sql.queryFirst(Voter.class, """
                 select v.*, coalesce(b.options, '{}') as options from poll_voter v left join poll_ballot b on b.id = v.ballot_id
-                where v.poll_id = $1 and (household = $2 or resident_id = $3) order by resident_id is distinct from $3""", poll.id(), household, resident);
+                where v.poll_id = $1 and (household = $2 or resident_id = $3) and household not like 'replaced:%'
+                order by resident_id is distinct from $3""", poll.id(), household, resident);
     }
 
     /** Returns when each resident first answered a topic's open secret poll. */
@@ -118,13 +119,9 @@ public class PollRepository implements PersonalDataStore, ParticipationSource {
 
     Mono<Void> addVote(Poll poll, String household, @Nullable ResidentId resident, Tally.Ballot ballot) {
         return addBallot(poll, ballot)
-                .flatMap(id -> sql.execute(
-                        "insert into poll_voter values ($1, $2, $3, $4, $5)",
-                        poll.id(),
-                        household,
-                        resident,
-                        id,
-                        clock.instant()));
+                .flatMap(id -> sql.execute("""
+                        insert into poll_voter values ($1, $2, $3, $4, $5)
+                        on conflict (resident_id, poll_id) do update set household = $2, ballot_id = $4""", poll.id(), household, resident, id, clock.instant()));
     }
 
     Mono<UUID> addBallot(Poll poll, Tally.Ballot ballot) {
@@ -141,8 +138,12 @@ public class PollRepository implements PersonalDataStore, ParticipationSource {
         return sql.execute("update poll_ballot set options = $2::int[] where id = $1", voter.ballotId, options);
     }
 
+    /** Frees the home for another ballot. The voter stays on record, or their opinions would appear at once and show their vote. */
     Mono<Void> deleteVote(Voter voter) {
-        return sql.execute("delete from poll_ballot where id = $1", voter.ballotId);
+        return sql.execute("""
+                        update poll_voter set household = 'replaced:' || ballot_id, ballot_id = null
+                        where ballot_id = $1 and resident_id is not null""", voter.ballotId)
+                .then(sql.execute("delete from poll_ballot where id = $1", voter.ballotId));
     }
 
     Mono<Void> deleteHands(Poll poll) {

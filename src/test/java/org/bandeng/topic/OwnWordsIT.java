@@ -85,6 +85,49 @@ class OwnWordsIT extends TownStories {
         assertThat(page("/inbox/residents/" + idOf(li)).text()).doesNotContain("木头的好", "对吗", "您选的是");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            花廊那个我是赞成的       | 花廊装充电桩
+            充电桩挺好，位置不换就行 | 花廊装充电桩
+            我是赞成的               | 遛狗要牵绳
+            """)
+    void theMatterOfAPollCountsMoreThanAnOption(String words, String poll) throws Exception {
+        TestResident li = livingAt("5号楼1单元101");
+        sends(TOPICS, "", "title=椅子换不换", "place=5号楼", OPTIONS);
+        hears(li, "椅子换不换");
+        for (String title : List.of("花廊装充电桩", "遛狗要牵绳")) {
+            sends(TOPICS, "", "title=" + title, "place=5号楼", "options=赞成\n反对");
+            hears(li, title);
+        }
+
+        li.says(words);
+
+        assertThat(program.rows(
+                        "select title from topic_entry e join topic t on t.id = topic_id where e.kind = 'feedback'"))
+                .extracting(row -> row.get("title"))
+                .containsExactly(poll);
+    }
+
+    @Test
+    void aPaperBallotDoesNotShowTheVoteThatItReplaces() throws Exception {
+        TestResident li = livingAt("5号楼1单元101");
+        String topic = sends(TOPICS, "", "title=椅子换不换", "place=5号楼", "audience=HOMES", OPTIONS);
+        hears(li, "椅子换不换");
+        assertThat(li.says("1，因为冬天不凉")).contains("截止以后");
+
+        String refused = tries(topic, "/poll/paper", "place=5号楼1单元", "room=101", "option=2");
+        sends(refused.replaceFirst("#.*", ""), "/poll/paper", "place=5号楼1单元", "room=101", "option=2", "replace=on");
+
+        assertThat(page(topic).text()).contains("收到 1 票").doesNotContain("冬天不凉");
+        assertThat(taps(li, "椅子换不换", "不换")).contains("原来那一票不变");
+        li.says("换地址");
+        li.says("5号楼1单元601");
+        taps(li, "椅子换不换", "不换");
+        assertThat(publicText(topic)).contains("收到 2 票").doesNotContain("冬天不凉");
+        sends(topic, "/poll/count", "close=true");
+        assertThat(page(topic).text()).contains("冬天不凉");
+    }
+
     @Test
     void aGuessedVoteCountsOnceItIsConfirmed() throws Exception {
         TestResident li = livingAt("5号楼1单元101");

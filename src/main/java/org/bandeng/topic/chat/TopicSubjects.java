@@ -1,8 +1,9 @@
 package org.bandeng.topic.chat;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.MessageContext;
@@ -14,6 +15,7 @@ import org.bandeng.notification.ChatQuestion;
 import org.bandeng.notification.Notice;
 import org.bandeng.poll.Poll;
 import org.bandeng.poll.PollRepository;
+import org.bandeng.poll.PollService;
 import org.bandeng.topic.NegotiationService;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicEntry;
@@ -28,8 +30,14 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class TopicSubjects implements ChatFeature {
 
+    /** Several polls may offer 赞成, so the words of a question count more than those of an option. */
+    private static final Comparator<TopicAnswer> BY_FIT = Comparator.comparingLong(TopicAnswer::wordsOfQuestion)
+            .thenComparing(TopicAnswer::namesOption)
+            .thenComparing(TopicAnswer::isOnTopic);
+
     private final TopicRepository topics;
     private final PollRepository polls;
+    private final PollService pollService;
     private final TopicStates states;
     private final TopicRemarks remarks;
     private final PartyStatements statements;
@@ -80,16 +88,14 @@ class TopicSubjects implements ChatFeature {
 
     /** After a poll, words may answer another that is open too. Only its own topic sees that they show a vote, and keeps them secret. */
     private Mono<Topic> meant(Topic last, String words, MessageContext context) {
-        Flux<Topic> candidates =
-                topics.concerning(context.resident()).filter(Topic::isPublic).startWith(last);
-        Flux<Poll> open =
-                polls.openOf(last.id()).flatMapMany(any -> candidates).concatMap(topic -> polls.openOf(topic.id()));
-        return open.collectList()
-                .flatMap(all -> Mono.justOrEmpty(Stream.<Predicate<TopicAnswer>>of(
-                                TopicAnswer::namesOption, TopicAnswer::isOnTopic)
-                        .flatMap(fits -> all.stream()
-                                .filter(poll -> fits.test(new TopicAnswer(TopicNotifications.questionOf(poll), words))))
-                        .findFirst()))
+        Flux<Poll> others = topics.concerning(context.resident())
+                .filter(Topic::isPublic)
+                .concatMap(topic -> polls.openOf(topic.id()))
+                .filterWhen(poll -> pollService.asks(poll, context.resident(), context.directory()));
+        Comparator<Poll> byFit =
+                Comparator.comparing(poll -> new TopicAnswer(TopicNotifications.questionOf(poll), words), BY_FIT);
+        return polls.openOf(last.id())
+                .flatMap(asked -> others.reduce(asked, BinaryOperator.maxBy(byFit)))
                 .flatMap(poll -> topics.find(poll.topicId()))
                 .defaultIfEmpty(last);
     }

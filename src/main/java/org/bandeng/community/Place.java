@@ -31,6 +31,11 @@ public record Place(
         aliases = List.copyOf(aliases);
     }
 
+    /** Returns the full name with a room, a floor or the like. */
+    public String nameWith(String part) {
+        return kind.join(fullName, part);
+    }
+
     /** The type of a place. */
     public enum Kind {
         COMPOUND,
@@ -46,6 +51,16 @@ public record Place(
                 case UNIT -> Numbering.UNIT.wordOf(name).isPresent() ? name : Numbering.UNIT.spell(name);
                 case COMPOUND, SPOT -> name;
             };
+        }
+
+        /** Appends a part to the name of such a place. Without a word between them, unit 2 of building 2-3 would read 2-32单元. */
+        public String join(String name, String part) {
+            boolean runTogether = this == BUILDING
+                    && !name.isEmpty()
+                    && !part.isEmpty()
+                    && Character.isDigit(name.charAt(name.length() - 1))
+                    && Character.isDigit(part.charAt(0));
+            return runTogether ? name + "号楼" + part : name + part;
         }
 
         /** Returns a text that is equal for all spellings of a name, such as 3栋 and 三号楼. */

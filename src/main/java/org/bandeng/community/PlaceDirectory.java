@@ -22,6 +22,7 @@ public final class PlaceDirectory {
     private final Map<GridId, Grid> grids = new LinkedHashMap<>();
     private final Map<PlaceId, List<Place>> children = new HashMap<>();
     private final FormerPlaces former;
+    private final List<Place> estates;
 
     public PlaceDirectory(Collection<Place> places) {
         this(places, List.of());
@@ -41,6 +42,21 @@ public final class PlaceDirectory {
             }
         }
         grids.forEach(grid -> this.grids.put(grid.id(), grid));
+        estates = this.places.values().stream()
+                .filter(place -> place.kind() == Place.Kind.COMPOUND
+                        && children.getOrDefault(place.id(), List.of()).stream()
+                                .anyMatch(child -> child.kind() == Place.Kind.BUILDING))
+                .toList();
+    }
+
+    /** Returns the compounds that have buildings. The others are streets. */
+    public List<Place> estates() {
+        return estates;
+    }
+
+    /** Returns whether a building's number alone may be ambiguous. */
+    public boolean hasSeveralEstates() {
+        return estates.size() > 1;
     }
 
     public Collection<Place> places() {

@@ -140,11 +140,11 @@ public class PlaceRepository {
     }
 
     private static Place place(StoredPlace row, Map<Long, StoredPlace> byId) {
-        List<String> names = new ArrayList<>();
+        String fullName = "";
         String office = "";
         Long grid = null;
         for (StoredPlace at = row; at != null; at = at.parent == null ? null : byId.get(at.parent)) {
-            names.add(0, at.name);
+            fullName = at.kind.join(at.name, fullName);
             grid = grid == null ? at.grid : grid;
             office = office.isEmpty() ? Objects.requireNonNullElse(at.office, "") : office;
         }
@@ -153,7 +153,7 @@ public class PlaceRepository {
                 row.parent == null ? null : new PlaceId(row.parent),
                 row.kind,
                 row.name,
-                String.join("", names),
+                fullName,
                 row.aliases,
                 row.position,
                 grid == null ? null : new GridId(grid),

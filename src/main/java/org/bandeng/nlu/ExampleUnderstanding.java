@@ -304,7 +304,7 @@ public final class ExampleUnderstanding implements Understanding {
         PlaceReader reader = placeReader(directory);
         String text = analyses().once(reader, words, () -> reader.normalize(words));
         Object input = within == null ? text : List.of(text, within.id());
-        return analyses().once(directory, input, () -> reader.resolve(text, within));
+        return reader.settle(words, analyses().once(directory, input, () -> reader.resolve(text, within)), within);
     }
 
     @Override

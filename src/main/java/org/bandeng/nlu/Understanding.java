@@ -72,7 +72,7 @@ public interface Understanding {
         return place(words, directory, null);
     }
 
-    /** Finds the place in the text. A place mentioned earlier is the context for a partial one such as 2单元. */
+    /** Finds the place in the text and settles its estate. A place mentioned earlier, or the presumed estate, is the context. */
     PlaceReading place(String words, PlaceDirectory directory, @Nullable Place within);
 
     /** Finds the place at a shared position. The result has several places if it is ambiguous, and none if nothing is near. */

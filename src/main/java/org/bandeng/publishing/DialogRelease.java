@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.With;
 import org.bandeng.community.BusinessCalendar;
+import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.dialog.Candidate;
@@ -31,6 +32,7 @@ import org.bandeng.nlu.LearnedExamples;
 import org.bandeng.nlu.TodayList;
 import org.bandeng.nlu.TodayListFile;
 import org.bandeng.nlu.Understanding;
+import org.bandeng.nlu.place.EstateResolver;
 import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.nlu.question.Faq;
 import org.bandeng.yaml.Problem;
@@ -268,6 +270,11 @@ public record DialogRelease(
     /** Finds the place named in a text. */
     public PlaceReading placeIn(String words, PlaceDirectory directory) {
         return understanding.place(words, directory);
+    }
+
+    /** Likewise, but in the estate of another place unless the words rule that out. */
+    public PlaceReading placeIn(String words, PlaceDirectory directory, @Nullable Place near) {
+        return understanding.place(words, directory, new EstateResolver(directory).presumed(null, near, null));
     }
 
     /** Returns whether the opening hours are the office's own, and not the example that comes with the program. */

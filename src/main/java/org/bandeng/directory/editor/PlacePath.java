@@ -23,6 +23,8 @@ public record PlacePath(List<String> names) {
     }
 
     public String fullName() {
-        return String.join("", names);
+        return names.size() < KINDS.size()
+                ? String.join("", names)
+                : Place.Kind.BUILDING.join(names.get(0) + names.get(1), names.get(2));
     }
 }

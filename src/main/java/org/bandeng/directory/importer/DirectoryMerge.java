@@ -67,7 +67,8 @@ final class DirectoryMerge {
     private void findLastKeys(PlaceDirectory directory, Stream<PeopleFile.Row> roles) {
         Map<String, List<String>> scopes = new HashMap<>();
         for (Place place : directory.places()) {
-            scopes.put(place.fullName(), directory.fullNamesOf(place));
+            List<String> names = directory.fullNamesOf(place);
+            scopes.put(names.get(0), names);
             findLastKey(pathsOf(place, directory).stream().map(path -> "place " + path));
         }
         roles.forEach(row -> {

@@ -57,7 +57,7 @@ public final class FileDirectory {
                         parent == null ? null : parent.id(),
                         row.kinds().get(depth - 1),
                         path.get(depth - 1),
-                        String.join("", path),
+                        parent == null ? path.get(0) : parent.nameWith(path.get(depth - 1)),
                         last ? row.aliases() : List.of(),
                         last ? row.position() : null,
                         null,

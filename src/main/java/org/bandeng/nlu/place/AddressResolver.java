@@ -2,11 +2,12 @@ package org.bandeng.nlu.place;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -30,51 +31,127 @@ final class AddressResolver {
     private static final TextPattern YARD = TextPattern.compile(
             "(?<![0-9])[0-9]{1,4}号院(?=[的, ]*(?:[0-9a-z]{1,3}(?:号楼|[栋幢座#-])|[0-9]{1,3}[号楼][0-9]{1,2}单元))");
 
+    private static final Pattern BEFORE_ASIDE = Pattern.compile("(?<=[^老]人家|^人家|不像)");
+    private static final Pattern AFTER_ASIDE = Pattern.compile("上班|比[^较]|的?(?:对面|旁边|隔壁|[前后]面)的?那?个?小区");
+
     private final PlaceDirectory directory;
     private final PlaceNames names;
+    private final EstateResolver estates;
 
     AddressResolver(PlaceDirectory directory, PlaceNames names) {
         this.directory = directory;
         this.names = names;
+        this.estates = new EstateResolver(directory);
     }
 
     PlaceReading resolve(String text, @Nullable Place within) {
         List<PlaceNames.NameMatch> named = names.findAll(text).stream()
-                .filter(each -> !isFloorOfUnit(each, text))
+                .filter(each -> !isFloorOfUnit(each, text) && !isAside(each, text))
                 .toList();
+        List<PlaceNames.NameMatch> full = named.stream()
+                .filter(each -> !each.base() && directory.estates().containsAll(each.places()))
+                .toList();
+        boolean twoEstates =
+                full.stream().map(PlaceNames.NameMatch::places).distinct().count() > 1;
+        if (twoEstates
+                && HOME.occursIn(text.substring(0, full.get(0).from()))
+                && !full.get(0).places().equals(full.get(1).places())) {
+            // The writer lives in the first, and reports the second.
+            return resolve(text.substring(full.get(1).from()), null);
+        }
+        // The writer's own estate does not choose between two that are both named in full.
+        return resolve(text, named, twoEstates ? null : within);
+    }
+
+    /** An estate that is named for comparison or as a landmark is not the place: 人家金水湾的灯都是好的. */
+    private boolean isAside(PlaceNames.NameMatch name, String text) {
+        return name.isCompound()
+                && directory.hasSeveralEstates()
+                && (PlaceNames.startsAt(AFTER_ASIDE, text, name.to())
+                        || (PlaceNames.startsAt(BEFORE_ASIDE, text, name.from())
+                                && !text.substring(name.to()).matches("[0-9a-z].*")));
+    }
+
+    private PlaceReading resolve(String text, List<PlaceNames.NameMatch> named, @Nullable Place near) {
         String unnamed = blankOut(named, text);
         Matcher yard = YARD.matcher(unnamed);
         boolean inYard = yard.find() && !names.hasYards(Place.Kind.BUILDING);
         String rest = inYard ? yard.replaceAll(" ") : unnamed;
         // The street before a yard is only the compound's postal address.
-        List<Place> compounds = named(named, true).stream()
+        List<Place> compounds = compoundsIn(named).stream()
                 .filter(each -> !inYard || !names.hasNoBuildings(each))
                 .toList();
         PlaceParts parts = NoiseSource.locate(PlaceParts.parse(rest), rest);
         boolean otherYard = inYard && compounds.isEmpty() && names.hasYards(Place.Kind.COMPOUND);
-        if (otherYard || namesUnknownPlace(text, named, rest)) {
-            return reading(List.of(), parts, true);
-        }
-        List<Place> spots = named(named, false);
-        if (!spots.isEmpty()) {
-            return reading(spots(spots, compounds, parts, within), parts, true);
-        }
-        List<Place> garages = spots(names.garages().withBay(parts.bay(), rest), compounds, parts, within);
-        if (!garages.isEmpty()) {
-            return reading(garages, parts, true);
+        boolean unknown = otherYard || namesUnknownPlace(text, named, rest);
+
+        PlaceReading found =
+                unknown ? reading(List.of(), parts, true) : lookUp(text, rest, named, compounds, parts, near);
+        String estate = compounds.isEmpty() ? unknownEstate(found, rest, parts) : wordsOf(named, text, true);
+        return found.withEstates(estates.preferring(compounds, near))
+                .withWritten(new PlaceReading.Written(estate, inside(found, wordsOf(named, text, false), parts, rest)));
+    }
+
+    private PlaceReading lookUp(
+            String text,
+            String rest,
+            List<PlaceNames.NameMatch> named,
+            List<Place> compounds,
+            PlaceParts parts,
+            @Nullable Place within) {
+        List<Place> spots = spotsIn(named);
+        List<Place> listed = spots.isEmpty() ? names.garages().withBay(parts.bay(), rest) : spots;
+        boolean unlisted = estates.isUnlisted(listed, compounds, within);
+        List<Place> there = unlisted ? listed : spots(listed, compounds, parts, within);
+        // Where the estate's list lacks the spot, a building beside it says more.
+        if ((!spots.isEmpty() || !there.isEmpty())
+                && !(unlisted && !parts.building().isEmpty())) {
+            return reading(there, parts, true);
         }
         if (!parts.lacksBuildingAndUnit()) {
             PlaceReading found = resolveNumbered(rest, parts, compounds, within);
             // The directory may lack the garage under a building: 6号楼地库B12.
-            return Garages.isMentionedIn(rest)
-                    ? new PlaceReading(found.places(), found.floor(), found.room(), parts.bay(), true)
-                    : found;
+            return Garages.isMentionedIn(unlisted ? text : rest) ? found.withBay(parts.bay()) : found;
         }
         Matcher bare = BARE.matcher(text);
         if (within != null && within.kind() == Place.Kind.BUILDING && bare.matches()) {
             return reading(names.units(within, ChineseNumbers.digits(bare.group(1))), parts, true);
         }
-        return reading(compounds, parts, !compounds.isEmpty());
+        return reading(estates.preferring(compounds, within), parts, !compounds.isEmpty());
+    }
+
+    private String unknownEstate(PlaceReading found, String rest, PlaceParts parts) {
+        return found.named() && found.places().isEmpty()
+                ? UnknownPlaces.estateIn(rest, names.buildings(parts.building()).isEmpty())
+                : "";
+    }
+
+    /** Returns the names of all compounds, or else of the first other place, as the text has them. */
+    private static String wordsOf(List<PlaceNames.NameMatch> named, String text, boolean compound) {
+        return named.stream()
+                .filter(each -> each.isCompound() == compound)
+                .limit(compound ? named.size() : 1)
+                .map(each -> text.substring(each.from(), each.to()).toUpperCase(Locale.ROOT))
+                .distinct()
+                .collect(Collectors.joining("、"));
+    }
+
+    /** Writes what lies inside the estate so that it can be read again in any other. */
+    private String inside(PlaceReading found, String spot, PlaceParts parts, String text) {
+        if (found.places().stream().anyMatch(place -> place.kind() == Place.Kind.COMPOUND)) {
+            return "";
+        }
+        String dashed = parts.building() + "-" + parts.unit();
+        if (!parts.building().isEmpty() && !parts.unit().isEmpty() && text.contains(dashed)) {
+            // In another estate, 3-2 may be one building.
+            return dashed + (found.room().isEmpty() ? "" : "-" + found.room());
+        }
+        String building = parts.building().isEmpty() ? "" : names.buildingName(parts.building());
+        String door = Place.Kind.BUILDING.join(building, parts.unit().isEmpty() ? "" : parts.unit() + "单元");
+        String garage = spot.isEmpty() && estates.isAnywhere(found.places())
+                ? found.places().get(0).name()
+                : spot;
+        return door.isEmpty() && garage.isEmpty() ? "" : Place.Kind.BUILDING.join(door + garage, found.detail());
     }
 
     /** A garage may be called 负一层, but 5号楼2单元负一层 is the basement of that unit. */
@@ -87,7 +164,7 @@ final class AddressResolver {
         return !before.unit().isEmpty()
                 && PlaceParts.parse(text).bay().isEmpty()
                 && !buildings.isEmpty()
-                && inCompounds(name.places(), buildings).isEmpty();
+                && estates.inside(name.places(), buildings).isEmpty();
     }
 
     private boolean namesUnknownPlace(String text, List<PlaceNames.NameMatch> named, String rest) {
@@ -116,22 +193,35 @@ final class AddressResolver {
         return rest.toString();
     }
 
-    /** Returns either the compounds or the other named places in the text. A full name takes precedence over partial names. */
-    private static List<Place> named(List<PlaceNames.NameMatch> named, boolean compounds) {
-        List<PlaceNames.NameMatch> ofKind = named.stream()
-                .filter(each -> (each.places().get(0).kind() == Place.Kind.COMPOUND) == compounds)
+    /** A full name takes precedence over half names, and two halves narrow each other: 阳光花园 2期. */
+    private static List<Place> compoundsIn(List<PlaceNames.NameMatch> named) {
+        List<PlaceNames.NameMatch> compounds =
+                named.stream().filter(PlaceNames.NameMatch::isCompound).toList();
+        boolean full = compounds.stream().anyMatch(each -> !each.base());
+        List<Place> all = compounds.stream()
+                .filter(each -> !full || !each.base())
+                .flatMap(each -> each.places().stream())
+                .distinct()
                 .toList();
-        boolean full = ofKind.stream().anyMatch(each -> !each.base());
-        Stream<PlaceNames.NameMatch> kept = ofKind.stream().filter(each -> !full || !each.base());
-        return compounds
-                ? kept.flatMap(each -> each.places().stream()).distinct().toList()
-                // The first spot is the location; later ones are only seen from there.
-                : kept.limit(1).flatMap(each -> each.places().stream()).toList();
+        List<Place> shared = all.stream()
+                .filter(place -> !full
+                        && compounds.stream().allMatch(each -> each.places().contains(place)))
+                .toList();
+        return shared.isEmpty() ? all : shared;
+    }
+
+    /** The first spot is the location; later ones are only seen from there. */
+    private static List<Place> spotsIn(List<PlaceNames.NameMatch> named) {
+        return named.stream()
+                .filter(each -> !each.isCompound())
+                .findFirst()
+                .map(PlaceNames.NameMatch::places)
+                .orElse(List.of());
     }
 
     private List<Place> spots(List<Place> spots, List<Place> compounds, PlaceParts parts, @Nullable Place within) {
         if (!compounds.isEmpty()) {
-            List<Place> there = inCompounds(spots, compounds);
+            List<Place> there = estates.inside(spots, compounds);
             // A spot in another compound may be far from the home address in the message: 我家在阳光花园3栋，和平路上….
             return there.isEmpty() && spots.size() == 1 && !parts.building().isEmpty() ? spots : there;
         }
@@ -141,24 +231,9 @@ final class AddressResolver {
                         .map(directory::compoundOf)
                         .collect(Collectors.toSet());
         List<Place> own =
-                parts.building().isEmpty() ? List.of() : inCompounds(spots, names.buildings(parts.building()));
-        List<Place> near = own.isEmpty() ? inCompounds(spots, List.copyOf(beside)) : own;
-        return preferring(near.isEmpty() ? spots : near, within);
-    }
-
-    private List<Place> inCompounds(List<Place> places, List<Place> compounds) {
-        return places.stream()
-                .filter(place -> compounds.stream().anyMatch(compound -> directory.isWithin(place, compound)))
-                .toList();
-    }
-
-    /** Keeps the places in the context's compound, or all if none is in it. */
-    private List<Place> preferring(List<Place> places, @Nullable Place within) {
-        if (within == null) {
-            return places;
-        }
-        List<Place> near = inCompounds(places, List.of(directory.compoundOf(within)));
-        return near.isEmpty() ? places : near;
+                parts.building().isEmpty() ? List.of() : estates.inside(spots, names.buildings(parts.building()));
+        List<Place> near = own.isEmpty() ? estates.inside(spots, List.copyOf(beside)) : own;
+        return estates.preferring(near.isEmpty() ? spots : near, within);
     }
 
     private PlaceReading resolveNumbered(String text, PlaceParts parts, List<Place> compounds, @Nullable Place within) {
@@ -174,20 +249,10 @@ final class AddressResolver {
             return reading(streets, parts, true);
         }
         List<Place> all = names.buildings(parts.building());
-        List<Place> buildings = compounds.isEmpty() ? all : inCompounds(all, compounds);
-        if (!parts.unit().isEmpty()) {
-            buildings = buildings.stream()
-                    .filter(each -> !names.units(each, parts.unit()).isEmpty())
-                    .toList();
-        }
-        List<Place> meant = compounds.isEmpty() ? inCompoundOf(within, buildings) : buildings;
+        List<Place> buildings = compounds.isEmpty() ? all : estates.inside(all, compounds);
+        List<Place> meant = estates.preferring(buildings, within);
         List<Place> places = parts.unit().isEmpty() ? meant : unitsOf(meant, parts.unit());
         return reading(places, parts, true);
-    }
-
-    /** Prefers buildings in the context's compound. If it has no 19栋, those of other compounds remain. */
-    private List<Place> inCompoundOf(@Nullable Place within, List<Place> buildings) {
-        return within == null ? buildings : preferring(buildings, within);
     }
 
     /** Returns the building of the context place, if any. */

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -60,6 +61,7 @@ final class PlaceNames {
     private static final Pattern PART_OF_HOUSE = Pattern.compile("楼[道梯]|(?<=房东)楼");
 
     private final Map<List<Place>, String> standIns = new HashMap<>();
+    private final Map<String, String> namesByStandIn = new HashMap<>();
     private final Map<String, List<Place>> names = new LinkedHashMap<>();
     private final Map<String, List<Place>> bases = new LinkedHashMap<>();
     private final Map<String, List<Place>> buildings = new HashMap<>();
@@ -67,6 +69,8 @@ final class PlaceNames {
     private final Map<PlaceId, Map<String, List<Place>>> units = new HashMap<>();
     private final Map<PlaceId, List<String>> formerNames;
     private final Garages garages;
+    private final HalfNames halfNames;
+    private final BuildingCodes codes;
     private final ProperNames properNames;
     private final List<Name> searched = new ArrayList<>();
 
@@ -80,6 +84,7 @@ final class PlaceNames {
     PlaceNames(PlaceDirectory directory) {
         formerNames = directory.former().names();
         garages = new Garages(directory);
+        halfNames = new HalfNames(directory);
         properNames = new ProperNames(directory);
         for (Place place : directory.places()) {
             directory
@@ -106,7 +111,8 @@ final class PlaceNames {
         names.values().stream()
                 .filter(places -> places.stream().allMatch(place -> place.kind() == Place.Kind.BUILDING))
                 .distinct()
-                .forEach(this::addStandIn);
+                .forEach(places -> standIns.put(places, addStandIn(places)));
+        codes = new BuildingCodes(directory, this::addStandIn);
         names.forEach((name, places) -> addSearched(new Name(name, places, false)));
         bases.forEach((name, places) -> addSearched(new Name(name, places, true)));
     }
@@ -132,13 +138,29 @@ final class PlaceNames {
         units.put(parent.id(), byNumber);
     }
 
-    private void addStandIn(List<Place> ofOneName) {
+    private String addStandIn(List<Place> ofOneName) {
         int number = FIRST_STAND_IN;
         while (buildings.containsKey(String.valueOf(number))) {
             number--;
         }
-        standIns.put(ofOneName, String.valueOf(number));
+        namesByStandIn.put(String.valueOf(number), ofOneName.get(0).name());
         buildings.put(String.valueOf(number), ofOneName);
+        return String.valueOf(number);
+    }
+
+    /** Keeps a writer's own 999号楼 from being read as the building that this number stands for. */
+    String withoutStandIns(String text) {
+        return namesByStandIn.isEmpty()
+                ? text
+                : THREE_DIGIT_BUILDING
+                        .matcher(text)
+                        .replaceAll(number -> namesByStandIn.containsKey(number.group()) ? "000" : number.group());
+    }
+
+    /** Returns how a building's number or letter is written. */
+    String buildingName(String number) {
+        return namesByStandIn.getOrDefault(
+                number, number.toUpperCase(Locale.ROOT) + (Character.isDigit(number.charAt(0)) ? "号楼" : "座"));
     }
 
     /** Writes a number for each building's name, so that units, lists and corrections work with it as with any number. */
@@ -146,16 +168,13 @@ final class PlaceNames {
         if (standIns.isEmpty()) {
             return text;
         }
-        String known = THREE_DIGIT_BUILDING
-                .matcher(text)
-                .replaceAll(number -> standIns.containsValue(number.group()) ? "000" : number.group());
-        StringBuilder numbered = new StringBuilder(known);
-        List<NameMatch> found = findAll(known);
+        StringBuilder numbered = new StringBuilder(text);
+        List<NameMatch> found = findAll(text);
         for (int i = found.size() - 1; i >= 0; i--) {
             NameMatch name = found.get(i);
             String number = standIns.get(name.places());
             if (number != null) {
-                boolean afterDigit = name.from() > 0 && Character.isDigit(known.charAt(name.from() - 1));
+                boolean afterDigit = name.from() > 0 && Character.isDigit(text.charAt(name.from() - 1));
                 numbered.replace(name.from(), name.to(), (afterDigit ? " " : "") + number + "号楼");
             }
         }
@@ -202,6 +221,8 @@ final class PlaceNames {
 
     private Stream<String> numbers(Place place) {
         return allNames(place)
+                .filter(name -> place.kind() != Place.Kind.BUILDING
+                        || BuildingCodes.codeOf(name).isEmpty())
                 .map(LEADING_NUMBER::matcher)
                 .filter(Matcher::matches)
                 .map(leading -> number(leading.group(1)))
@@ -215,6 +236,10 @@ final class PlaceNames {
 
     ProperNames properNames() {
         return properNames;
+    }
+
+    BuildingCodes codes() {
+        return codes;
     }
 
     Garages garages() {
@@ -249,12 +274,30 @@ final class PlaceNames {
      *
      * @param places all places with that name
      * @param from the start index
-     * @param base whether only the name without the phase matched: 幸福里 for 幸福里一期 and 幸福里二期
+     * @param base whether only half the name matched: 幸福里 for 幸福里一期 and 幸福里二期
      * @param guessed whether the text only sounds like the name, which then yields to one that is spelled so
      */
     record NameMatch(List<Place> places, int from, int to, boolean base, boolean guessed) {
         int length() {
             return to - from;
+        }
+
+        boolean isCompound() {
+            return places.get(0).kind() == Place.Kind.COMPOUND;
+        }
+
+        /** Unless they are a whole name as it is spelled, words may mean each estate that they sound like: 怡园小区. */
+        private NameMatch withSoundAlikes(List<NameMatch> found) {
+            Stream<Place> others = found.stream()
+                    .filter(other -> (guessed || base)
+                            && isCompound()
+                            && other.isCompound()
+                            && !other.base
+                            && other.from == from)
+                    .filter(other -> other.to == to || (guessed && !other.guessed))
+                    .flatMap(other -> other.places.stream());
+            return new NameMatch(
+                    Stream.concat(places.stream(), others).distinct().toList(), from, to, base, guessed);
         }
     }
 
@@ -266,6 +309,7 @@ final class PlaceNames {
             Name name = searched.get(i);
             find(text, name.text(), name.places(), name.base(), found);
         }
+        found.addAll(halfNames.findAll(text, found));
         found.sort(Comparator.comparingInt(NameMatch::length)
                 .reversed()
                 .thenComparing(NameMatch::guessed)
@@ -273,7 +317,7 @@ final class PlaceNames {
         List<NameMatch> apart = new ArrayList<>();
         for (NameMatch each : found) {
             if (apart.stream().noneMatch(other -> each.from() < other.to() && other.from() < each.to())) {
-                apart.add(each);
+                apart.add(each.withSoundAlikes(found));
             }
         }
         apart.sort(Comparator.comparingInt(NameMatch::from));
@@ -326,7 +370,7 @@ final class PlaceNames {
                 && (DETERMINERS.indexOf(text.charAt(at)) >= 0 || NUMBERED_UNIT.occursIn(text));
     }
 
-    private static boolean startsAt(Pattern words, String text, int at) {
+    static boolean startsAt(Pattern words, String text, int at) {
         return words.matcher(text)
                 .region(at, text.length())
                 .useTransparentBounds(true)

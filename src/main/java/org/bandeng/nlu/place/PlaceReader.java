@@ -39,16 +39,50 @@ public final class PlaceReader {
     private final PlaceDirectory directory;
     private final PlaceNames names;
     private final AddressResolver resolver;
+    private final EstateResolver estates;
 
     public PlaceReader(PlaceDirectory directory) {
         this.directory = directory;
         this.names = NAMES.get(directory);
         this.resolver = new AddressResolver(directory, names);
+        this.estates = new EstateResolver(directory);
     }
 
     /** @param within the place mentioned earlier in the conversation, or null */
     public PlaceReading read(String words, @Nullable Place within) {
-        return resolve(normalize(words), within);
+        return withCodes(words, resolve(normalize(words), within), within);
+    }
+
+    /** Completes what {@link #resolve} has found in the words, and settles its estate. */
+    public PlaceReading settle(String words, PlaceReading found, @Nullable Place within) {
+        return estates.settle(withCodes(words, found, within), within);
+    }
+
+    /** What 3-2 or B2 means depends on the estate. Where that is unknown, each meaning stays a candidate. */
+    private PlaceReading withCodes(String words, PlaceReading plain, @Nullable Place within) {
+        BuildingCodes.Numbered code = names.codes().numberIn(words).orElse(null);
+        if (code == null) {
+            return plain;
+        }
+        PlaceReading coded =
+                resolve(withBuildingsNumbered(PlaceText.normalize(ListMarks.blankOut(code.text()))), within);
+        if ((code.marked() && !code.numeric()) || isInKnownEstate(coded, within)) {
+            return coded;
+        }
+        if (isInKnownEstate(plain, within) || coded.places().isEmpty() || !code.numeric()) {
+            return plain;
+        }
+        return plain.places().isEmpty()
+                ? (code.marked() ? coded : plain)
+                : PlaceReading.anyOf(List.of(plain, coded)).withWritten(plain.written());
+    }
+
+    private boolean isInKnownEstate(PlaceReading reading, @Nullable Place within) {
+        return !reading.places().isEmpty()
+                && (!directory.hasSeveralEstates()
+                        || reading.namesEstate()
+                        || (within != null
+                                && estates.estatesOf(reading.places()).contains(directory.compoundOf(within))));
     }
 
     /** Returns the words with each of the directory's names of an estate, a street or a building replaced. */
@@ -63,7 +97,10 @@ public final class PlaceReader {
 
     /** Returns the words in the directory's spelling, which is the same in every context. */
     public String normalize(String words) {
-        String plain = PlaceText.normalize(ListMarks.blankOut(words));
+        return withBuildingsNumbered(names.withoutStandIns(PlaceText.normalize(ListMarks.blankOut(words))));
+    }
+
+    private String withBuildingsNumbered(String plain) {
         String numbered = names.withBuildingsNumbered(plain);
         return numbered.equals(plain) ? plain : PlaceText.normalize(numbered);
     }
@@ -124,7 +161,8 @@ public final class PlaceReader {
         }
         boolean clear = metres(near.get(0), position) <= HERE_METRES
                 && (near.size() == 1 || metres(near.get(1), position) > 2 * metres(near.get(0), position) + 20);
-        return new PlaceReading(clear ? near.subList(0, 1) : near, "", "", "", true);
+        List<Place> found = clear ? near.subList(0, 1) : near;
+        return new PlaceReading(found, "", "", "", true).withEstates(estates.estatesOf(found));
     }
 
     private static double metres(Place place, Position from) {

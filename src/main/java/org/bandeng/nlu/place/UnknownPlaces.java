@@ -26,7 +26,26 @@ final class UnknownPlaces {
     private static final Pattern NO_NAME = Pattern.compile(
             ".*(?:[区我们咱本这那个你的住在整全进出到外是旧壁他别近型档通各每马公道走铁电网线短断管思水陆堵占让修铺带迷大小条截段了过上下一半问末后前入绕问顺挡拦路面侧旁]|门口|不[清见着了]|[旁路外里楼这那后前东西南北][边头]|[楼栋幢]|单元|附近|中间|之间)$");
 
+    /** What leads up to a name: 我住在. */
+    private static final Pattern LEAD_IN = Pattern.compile("^.*(?:[我们的了是在住到有]|反映|投诉|举报)(?=..)|的$");
+
+    private static final Pattern BEFORE_LETTER = Pattern.compile(HAN + "{3,8}(?=[a-z][栋幢座])");
+
     private UnknownPlaces() {}
+
+    /**
+     * Returns the name of the unknown estate in a text without known names; empty if there is none.
+     *
+     * @param unknownBuilding whether no estate has the named building. What stands before its letter is then a name
+     */
+    static String estateIn(String text, boolean unknownBuilding) {
+        Matcher compound = COMPOUND.matcher(text);
+        Matcher lettered = BEFORE_LETTER.matcher(text);
+        String words = names(compound) ? compound.group() : unknownBuilding && lettered.find() ? lettered.group() : "";
+        return NO_NAME.matcher(words).matches() && !words.endsWith("小区")
+                ? ""
+                : LEAD_IN.matcher(words).replaceAll("");
+    }
 
     /**
      * Whether the text names an unknown place. The caller must blank out known names first.

@@ -4,6 +4,7 @@ start-over: 好的，我们重新来。
 offer-person: 说不清也没关系，回复“人工”，工作人员会来帮您。
 give-up: 我请工作人员直接联系您，您说的都记下了，看到后会在这里回复您。
 which-place: 您说的是哪里？
+which-estate: 是哪个小区？
 which-unit: "{place}的几单元？不在楼里的话，说一下大概位置就行。"
 which-building: "{place}的哪里？请说楼号和单元号，比如“3号楼2单元”；不在楼里就说大概位置。"
 further-noted: 您说了不止一件事，咱们一件一件来。

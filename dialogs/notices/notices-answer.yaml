@@ -45,6 +45,10 @@ place-missing: 还差具体地点，告诉我就能补上。
 ask-place: 具体在哪里？告诉我就能补上。
 ask-building: 是几号楼几单元？告诉我就能补上。
 ask-unit: 是几单元？告诉我就能补上。
+# 有几个小区，又不知道是哪一个的时候。
+ask-estate: 是哪个小区？告诉我就能补上。
+ask-estate-among: 是哪个小区：{list}？
+estate-missing: 还不知道是哪个小区，先交给派单员了。告诉我小区名就能补上。
 # 居民只写了称呼或者自我介绍。
 go-ahead: 您好，您请讲。
 

@@ -26,5 +26,9 @@ voice-heard: 您之前的语音听清了：“{text}”。
 voice-received-brief: 语音我还听不懂，已经转给工作人员听。
 # 原有的一单成了急事，居民又说了更细的地点。
 emergency-place: 地点记的是{ticket.place}。
+# 有几个小区的时候：不知道是哪一个就问；按住址猜的，请居民核对。
+emergency-estate: 是哪个小区？
+estate-check: 地点记的是{place}，对吗？不对就告诉我是哪个小区。
+estate-denied-words: 不是/不是的/不对/不对的/错了/不是这个小区/不在这个小区/no/wrong
 # 想轻生的人说没事，机器人不追问；他自己说了这些话，别的事才照常办。警报还是只有工作人员能解除。
 all-clear-words: 没有危险/没危险/没有危险了/没危险了

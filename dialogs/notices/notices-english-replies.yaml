@@ -78,6 +78,9 @@ english-place-missing: The exact place is still missing. Tell me and I will add 
 english-ask-place: Where exactly is it? Tell me and I will add it.
 english-ask-building: Which building and unit is it? Tell me and I will add it.
 english-ask-unit: Which unit is it? Tell me and I will add it.
+english-ask-estate: Which estate is it in? Tell me and I will add it.
+english-ask-estate-among: Which estate is it in? It could be {list}.
+english-estate-missing: I do not know the estate yet, so our dispatchers have it. Tell me the name of the estate and I will add it.
 english-go-ahead: Hello, please go ahead.
 english-passed-on-brief: I have passed your message to our staff.
 english-received: Got it. If there is anything else, just tell me.
@@ -168,6 +171,8 @@ english-emergency-where: Where is it? Give the building and unit.
 english-voice-heard: 'I have now made out your earlier voice message: "{text}".'
 english-voice-received-brief: I cannot understand voice messages yet, so I have passed it to our staff to listen to.
 english-emergency-place: The place I have noted is {ticket.place}.
+english-emergency-estate: Which estate is it in?
+english-estate-check: I have noted {place}. Is that right? If not, tell me the estate.
 english-withdrawn-for-you: OK. Ticket {ticket.number} ({ticket.title}) is cancelled, and nobody will be sent for it. Neighbours reported this too, and their report goes ahead separately. If that was a mistake, write "restore" within 24 hours.
 english-unfollowed: OK. Your part is cancelled, and you no longer follow ticket {ticket.number} ({ticket.title}). Your neighbour's report goes ahead as usual.
 english-place-shared: Ticket {ticket.number} ({ticket.title}) was reported by a neighbour, so the place has not changed. I have noted your message. If your problem is somewhere else, tell me what is wrong and where, and I will register it separately.

@@ -205,6 +205,13 @@ public class DialogRunner {
         TurnResult outcome(EngineResult last) {
             List<ReplyPart> said = new ArrayList<>(announcements());
             said.addAll(replies);
+            if (last.state().top() == null) {
+                done.stream()
+                        .map(new EstateQuestions(context)::after)
+                        .filter(parts -> !parts.isEmpty())
+                        .reduce((earlier, later) -> later)
+                        .ifPresent(said::addAll);
+            }
             StoredConversation before =
                     given == null ? context.before() : context.before().withAnswers(given);
             boolean handedOver = done.stream().anyMatch(DialogAction.HandOver.class::isInstance);

@@ -54,7 +54,7 @@ public record MessageContext(
         @Nullable Long media,
         InboundMessageWriter.Subjects subjects,
         DialogRelease release,
-        MessageReader reader,
+        @With MessageReader reader,
         @With Understood understood) {
 
     /**
@@ -147,7 +147,9 @@ public record MessageContext(
     public Variables variables(OfficeSettings community) {
         HomeAddress homeAddress = reader.home();
         Candidate candidate = homeAddress == null ? null : homeAddress.candidate();
-        return release().variables(community, candidate, reader.now());
+        return release()
+                .variables(community, candidate, reader.now())
+                .withEstateUnknown(directory().hasSeveralEstates() && reader.estate() == null);
     }
 
     /** Returns the resident's home; null if it is unknown or not in the directory. */

@@ -41,7 +41,7 @@ class MessageContexts {
                     .orElse(null);
             MessageReader reader =
                     new MessageReader(release.understanding().forOneTurn(), directory, home, LocalDateTime.now(clock));
-            return new MessageContext(
+            MessageContext context = new MessageContext(
                     resident,
                     state,
                     content.forAnalysis(),
@@ -51,6 +51,7 @@ class MessageContexts {
                     release,
                     reader,
                     MessageContext.Understood.NOTHING);
+            return new EstateEvidence(context, clock.instant()).atStart();
         });
     }
 }

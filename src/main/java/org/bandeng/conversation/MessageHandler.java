@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
@@ -17,12 +18,17 @@ import org.bandeng.conversation.history.Transcript;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.reply.RepeatedQuestions;
 import org.bandeng.conversation.reply.VideoWording;
+import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.DialogAction;
+import org.bandeng.dialog.DialogEngine;
+import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.OpenReport;
+import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.PlaceCompletion;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -161,7 +167,8 @@ public class MessageHandler {
         InboundMessage.Content content = context.content();
         if (content instanceof InboundMessage.Content.Position position && context.isInDialog()) {
             String at = String.format(Locale.ROOT, "%.6f,%.6f", position.longitude(), position.latitude());
-            Input input = context.reader().position(position.label().strip(), at);
+            Input input =
+                    withEarlierWords(context.reader().position(position.label().strip(), at), position, context);
             return handover.unlessTakenOver(context, () -> dialogs.runTurn(context, input));
         }
         if (content instanceof InboundMessage.Content.Picture || content instanceof InboundMessage.Content.Video) {
@@ -177,6 +184,21 @@ public class MessageHandler {
                 .handle(context)
                 .switchIfEmpty(Mono.defer(
                         () -> handover.unlessStaff(context, () -> dialogs.runEvent("unsupported", context))));
+    }
+
+    /** A location that answers the question for the estate keeps the building that was named. */
+    private static Input withEarlierWords(
+            Input.Position read, InboundMessage.Content.Position shared, MessageContext context) {
+        DialogFrame top = context.dialogState().top();
+        Answer earlier = top == null
+                ? Answer.NOTHING
+                : DialogEngine.parseContext(top, DialogEngine.pendingQuestion(context.scripts(), context.dialogState()))
+                        .coarse();
+        return Optional.ofNullable(EstateEvidence.estateAt(shared, context))
+                .filter(any -> PlaceSlot.lacksEstate(earlier))
+                .flatMap(estate -> new PlaceCompletion(context.reader(), null, earlier.text()).with(estate.fullName()))
+                .map(place -> new Input.Position(read.label(), read.position(), place))
+                .orElse(read);
     }
 
     /** A picture belongs to a feature or dialog that waits for one, to the sender's work, or to the ticket just talked about. */

@@ -29,7 +29,8 @@ public record NewReport(DialogAction.OpenTicket open, Script script, MessageCont
         // 五楼 and 我家门口 are no place without their building, so they wait for it in the text.
         boolean lacksBuilding = open.place().isEmpty()
                 && PlaceWords.fitAnyBuilding(open.placeText())
-                && !context.directory().places().isEmpty();
+                && !context.directory().places().isEmpty()
+                && !new ReportPlace(context.reader(), open.category(), "").isAddress(open.placeText());
         return context.scripts()
                 .named(open.category())
                 .filter(script -> script.asksForPlace() && !script.answersQuestions())
@@ -55,19 +56,21 @@ public record NewReport(DialogAction.OpenTicket open, Script script, MessageCont
         Missing missing = rule().missingIn(new KnownPlace(reader, reader.placeWithId(place.value()), place.text()));
         // The question for the place is not repeated, but nobody can come without its answer.
         boolean unanswered = wasAsked() && missing != Missing.UNIT;
-        if (missing == Missing.NOTHING || !(unanswered || (script.registersFirst() && script.isConcrete()))) {
+        boolean needed = missing == Missing.ESTATE || (script.registersFirst() && script.isConcrete());
+        if (missing == Missing.NOTHING || !(unanswered || needed)) {
             return List.of(repairs);
         }
-        return List.of(repairs, unanswered || asksMore ? remark(texts) : question(missing, texts));
+        return List.of(repairs, unanswered || asksMore ? remark(missing, texts) : question(missing, texts));
     }
 
     /** A reply has one question. Where another follows, a receipt's question for the place becomes a remark. */
     public static TurnResult beforeOtherQuestion(TurnResult result, NotificationTexts texts) {
-        List<ReplyPart> questions = Stream.of(Missing.PLACE, Missing.BUILDING, Missing.UNIT)
-                .map(missing -> question(missing, texts))
-                .toList();
         return result.withParts(result.parts().stream()
-                .map(part -> questions.contains(part) ? remark(texts) : part)
+                .map(part -> Stream.of(Missing.ESTATE, Missing.PLACE, Missing.BUILDING, Missing.UNIT)
+                        .filter(missing -> question(missing, texts).equals(part))
+                        .findFirst()
+                        .map(missing -> remark(missing, texts))
+                        .orElse(part))
                 .toList());
     }
 
@@ -75,8 +78,9 @@ public record NewReport(DialogAction.OpenTicket open, Script script, MessageCont
         return texts.part(ReplyPart.Kind.QUESTION, "ask-" + missing.code(), Map.of());
     }
 
-    private static ReplyPart remark(NotificationTexts texts) {
-        return texts.part(ReplyPart.Kind.ADVICE, "place-missing", Map.of());
+    private static ReplyPart remark(Missing missing, NotificationTexts texts) {
+        return texts.part(
+                ReplyPart.Kind.ADVICE, missing == Missing.ESTATE ? "estate-missing" : "place-missing", Map.of());
     }
 
     private Answer place() {

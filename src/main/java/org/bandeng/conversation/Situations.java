@@ -126,7 +126,11 @@ public record Situations(MessageContext context, Instant now) {
             if (stored == null || !alarm.number().equals(stored.ticket())) {
                 others.add(alarm);
             } else if (stored.isRecent(now)) {
-                return new Situation.Emergency(stored.alarm(), alarm, stored.calledOffAt() != null);
+                return new Situation.Emergency(
+                        stored.alarm(),
+                        alarm,
+                        stored.calledOffAt() != null,
+                        new EstateQuestions(context).hasChecked(alarm));
             }
         }
         return others.stream()

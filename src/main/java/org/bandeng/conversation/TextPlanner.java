@@ -42,8 +42,10 @@ public record TextPlanner(
      * @param tap the id of the tapped choice; empty if the text was typed
      * @param mayAskOutside whether a language model may be asked; never inside a transaction
      */
-    public Mono<Plan> plan(MessageContext context, String text, String tap, boolean mayAskOutside) {
-        return situations.apply(context).flatMap(loaded -> {
+    public Mono<Plan> plan(MessageContext given, String text, String tap, boolean mayAskOutside) {
+        return situations.apply(given).flatMap(loaded -> {
+            MessageContext context = EstateEvidence.atWork(given, loaded);
+
             Situation masked = context.reader().mask(loaded.answering(text));
             // A tap never answers a confirmation.
             Situation situation = tap.isEmpty() ? masked : masked.without(OpenQuestion.OfConfirmation.class);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import lombok.AccessLevel;
 import lombok.Getter;
+import org.bandeng.community.Place;
 import org.bandeng.conversation.answer.AnswerLookup;
 import org.bandeng.conversation.answer.SenderClearance;
 import org.bandeng.conversation.command.FeatureCommands;
@@ -70,9 +71,21 @@ class TurnPlanner {
                     : Mono.just(given);
         }
         String words = content instanceof InboundMessage.Content.Position position && !context.isInDialog()
-                ? position.label()
+                ? wordsOf(position, context)
                 : "";
         return words.isBlank() ? Mono.empty() : Mono.just(new NumberedMenus.Choice("", words));
+    }
+
+    /** A map's label often names only a shop or a street, and the position then gives the estate. */
+    private static String wordsOf(InboundMessage.Content.Position position, MessageContext context) {
+        Place estate = EstateEvidence.estateAt(position, context);
+        return estate == null
+                        || !context.reader()
+                                .read(position.label(), estate)
+                                .places()
+                                .isEmpty()
+                ? position.label()
+                : estate.fullName();
     }
 
     /** The number of a choice in a menu that went out as text counts as a tap. */

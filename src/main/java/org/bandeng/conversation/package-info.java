@@ -20,6 +20,7 @@
             "interpreter :: reading",
             "knowledge",
             "nlu",
+            "nlu :: place",
             "nlu :: danger",
             "nlu :: passage",
             "nlu :: privacy",

@@ -18,6 +18,8 @@ record SlotFiller(ScriptRunner runner) {
     /** Set while the offered candidates are places rather than tickets. */
     private static final String PLACES_OFFERED = "#places-offered";
 
+    private static final String ESTATE_ASKED = "#estate-asked";
+
     private static final int TRIES_OF_OPTIONAL = 2;
 
     /** The most places that a single digit can select. */
@@ -105,12 +107,42 @@ record SlotFiller(ScriptRunner runner) {
                 return known.get();
             }
         }
+        return pose(question, wording(question));
+    }
+
+    private String wording(Question question) {
         Answer partial = runner.state().answers().get(ScriptRunner.partialKey(question.slot()));
-        return pose(
-                question,
-                partial == null || runner.state().tries() == 0
-                        ? runner.fill(question.text())
-                        : runner.turn().phrase("which-unit", Map.of("place", partial.text())));
+        if (partial != null && runner.state().tries() > 0) {
+            return partial.value().isEmpty()
+                    ? whichEstate() + offered()
+                    : runner.turn().phrase("which-unit", Map.of("place", partial.text()));
+        }
+        // One question for both saves the resident an answer.
+        boolean both = question.kind() instanceof PlaceSlot
+                && partial == null
+                && runner.turn().isEstateUnknown();
+        return (both ? whichEstate() : "") + runner.fill(question.text());
+    }
+
+    private String whichEstate() {
+        return runner.turn().phrase("which-estate", Map.of());
+    }
+
+    /** Asks once, and again only if the answer has left a few. An alarm takes the words as they are, because it must not wait. */
+    private Step.Flow askEstate(Question question, Input given, SlotMatch.Unplaced unplaced) {
+        Answer words = new Answer("", unplaced.words());
+        boolean nothingNew = unplaced.menu().isEmpty()
+                || unplaced.menu().equals(runner.state().offered());
+        if (runner.hasAnswer("alarm") || (runner.hasAnswer(ESTATE_ASKED) && nothingNew)) {
+            return fillSlot(question, new SlotMatch.Filled(words, "原话"), given);
+        }
+        runner.setState(runner.state()
+                .with(ScriptRunner.partialKey(question.slot()), words)
+                .with(ESTATE_ASKED, Answer.NOTHING)
+                .with(PLACES_OFFERED, Answer.NOTHING)
+                .withOffered(unplaced.menu())
+                .withFailedAttempt());
+        return pose(question, whichEstate() + offered());
     }
 
     /**
@@ -189,6 +221,9 @@ record SlotFiller(ScriptRunner runner) {
         if (slotMatch instanceof SlotMatch.Filled filled) {
             return fillSlot(question, filled, given);
         }
+        if (slotMatch instanceof SlotMatch.Unplaced unplaced) {
+            return askEstate(question, given, unplaced);
+        }
         if (slotMatch instanceof SlotMatch.Several several) {
             List<Candidate> shown =
                     several.candidates().stream().limit(MAX_PLACES).toList();
@@ -200,6 +235,10 @@ record SlotFiller(ScriptRunner runner) {
                     .with(
                             ScriptRunner.partialKey(question.slot()),
                             partial.candidate().answer())
+                    .withOffered(
+                            runner.hasAnswer(ESTATE_ASKED)
+                                    ? List.of()
+                                    : runner.state().offered())
                     .withFailedAttempt());
             return pose(
                     question,
@@ -242,7 +281,7 @@ record SlotFiller(ScriptRunner runner) {
         return runner.state()
                 .withAnsweredStep(runner.state().at())
                 .withOffered(List.of())
-                .without(PLACES_OFFERED);
+                .without(PLACES_OFFERED, ESTATE_ASKED);
     }
 
     private Step.Flow skip(Question question) {
@@ -303,6 +342,6 @@ record SlotFiller(ScriptRunner runner) {
     private Step.Flow keepPicture(Input.Picture picture, Question question) {
         runner.addPicture(picture);
         runner.turn().say(runner.turn().phrase("picture-added", Map.of()));
-        return pose(question, runner.fill(question.text()));
+        return pose(question, runner.hasAnswer(ESTATE_ASKED) ? wording(question) : runner.fill(question.text()));
     }
 }

@@ -17,6 +17,7 @@ public final class StandardReplies {
             "offer-person",
             "give-up",
             "which-place",
+            "which-estate",
             "which-unit",
             "which-building",
             "further-noted",

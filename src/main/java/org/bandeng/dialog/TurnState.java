@@ -294,6 +294,10 @@ final class TurnState {
         return variables.home();
     }
 
+    boolean isEstateUnknown() {
+        return variables.estateUnknown();
+    }
+
     String variable(String name) {
         return variables.values().getOrDefault(name, "");
     }

@@ -45,9 +45,7 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
     public static Optional<HomeAddress> at(@Nullable PlaceId id, String room, PlaceDirectory placeDirectory) {
         return id == null
                 ? Optional.empty()
-                : placeDirectory
-                        .place(id)
-                        .map(place -> new HomeAddress(place, place.fullName() + room, placeDirectory));
+                : placeDirectory.place(id).map(place -> new HomeAddress(place, place.nameWith(room), placeDirectory));
     }
 
     public Candidate candidate() {
@@ -95,16 +93,17 @@ public record HomeAddress(Place place, String name, PlaceDirectory directory) {
         if (!athome && !(half && around)) {
             return match(reading);
         }
-        String said = nothing || reading.detail().isEmpty() ? name : place.fullName() + reading.detail();
+        String said = nothing || reading.detail().isEmpty() ? name : reading.nameOf(place);
         return new PlaceMatch(List.of(new Candidate(String.valueOf(place.id().value()), said)), true, true);
     }
 
     /** Converts recognized places to the type that dialogs use. */
     static PlaceMatch match(PlaceReading reading) {
         List<Candidate> candidates = reading.places().stream()
-                .map(place -> new Candidate(String.valueOf(place.id().value()), place.fullName() + reading.detail()))
+                .map(place -> new Candidate(String.valueOf(place.id().value()), reading.nameOf(place)))
                 .toList();
-        boolean wide = reading.places().stream().anyMatch(place -> place.kind() == Place.Kind.COMPOUND);
+        boolean wide = reading.written().inside().isEmpty()
+                && reading.places().stream().anyMatch(place -> place.kind() == Place.Kind.COMPOUND);
         boolean complete =
                 reading.places().size() == 1 && !wide && reading.places().get(0).kind() != Place.Kind.BUILDING;
         return new PlaceMatch(candidates, complete, reading.named(), wide);

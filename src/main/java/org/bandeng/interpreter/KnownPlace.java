@@ -43,6 +43,11 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
                 || (place != null && place.kind() == Place.Kind.COMPOUND && name.equals(place.fullName()));
     }
 
+    /** Returns whether there are several estates, and it is in none. */
+    public boolean lacksEstate() {
+        return place == null && reader.directory().hasSeveralEstates();
+    }
+
     /** Gives words the place of a ticket, unless nobody could go there. */
     public static Input.Words locate(MessageReader reader, KnownTicket ticket, Input.Words words) {
         return of(reader, ticket).isVague() ? words : ticket.locate(words);
@@ -61,7 +66,7 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
         String compound =
                 place == null ? "" : reader.directory().compoundOf(place).fullName();
         String full = other.one().name();
-        return full.startsWith(compound) ? full.substring(compound.length()) : full;
+        return full.startsWith(compound) && !full.equals(compound) ? full.substring(compound.length()) : full;
     }
 
     /** Returns the place that the words put in the stead of this one. */
@@ -72,9 +77,15 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
 
     /** Returns this place with the parts that the words name; no place if they name none. */
     public PlaceMatch with(String words) {
+        return new PlaceCompletion(reader, place, name)
+                .with(words)
+                .map(joined -> joined.isOne() ? new PlaceMatch(joined.places(), true, true) : joined.outdoors())
+                .orElseGet(() -> inSameEstate(words));
+    }
+
+    private PlaceMatch inSameEstate(String words) {
         Place context = place == null ? null : reader.buildingOf(place);
-        PlaceReading reading =
-                reader.understanding().place(BEFORE_FLOOR.matcher(words).replaceAll(" "), reader.directory(), context);
+        PlaceReading reading = reader.read(BEFORE_FLOOR.matcher(words).replaceAll(" "), context);
         if (place == null
                 || isVague()
                 || reading.places().size() > 1
@@ -87,7 +98,9 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
             return detail.isEmpty() ? reader.place(words, context) : MessageReader.only(place, finer(detail));
         }
         Place named = reading.places().get(0);
-        if (reader.directory().isWithin(place, named)) {
+        boolean unlistedSpot = named.kind() == Place.Kind.COMPOUND
+                && !reading.written().inside().isEmpty();
+        if (reader.directory().isWithin(place, named) && !unlistedSpot) {
             return MessageReader.only(place, finer(reading.detail()));
         }
         return named.kind() == Place.Kind.COMPOUND ? reader.place(words, context) : movedTo(named, reading, words);
@@ -124,7 +137,7 @@ public record KnownPlace(MessageReader reader, @Nullable Place place, String nam
     public boolean isRefinedBy(PlaceMatch match) {
         Place other = reader.placeWithId(match.one().value());
         if (place == null || other == null) {
-            return isVague() || (place == null && isIndoors(other) && PlaceWords.fitAnyBuilding(name));
+            return isVague() || lacksEstate() || (place == null && isIndoors(other) && PlaceWords.fitAnyBuilding(name));
         }
         String added = match.one().name().substring(other.fullName().length());
         return reader.directory().isWithin(/* place= */ other, /* outer= */ place)

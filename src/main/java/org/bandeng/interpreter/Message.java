@@ -12,6 +12,7 @@ import org.bandeng.community.Place;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.ConversationState;
 import org.bandeng.dialog.DialogEngine;
+import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Scripts;
@@ -54,8 +55,17 @@ public final class Message {
     /** Reads a message. A place that the open dialog already knows is the context for a partial one such as 2单元. */
     public static Message read(
             MessageReader reader, String written, String tap, Scripts scripts, ConversationState dialog) {
+        MessageReader ofTurn = reader.forOneTurn();
+        Place known = reader.placeWithId(DialogEngine.contextPlaceId(scripts, dialog));
+        DialogFrame open = dialog.top();
+        // The estate may come first, as a message of its own.
         return new Message(
-                reader.forOneTurn(), written, tap, reader.placeWithId(DialogEngine.contextPlaceId(scripts, dialog)));
+                ofTurn,
+                written,
+                tap,
+                known == null && open != null
+                        ? ofTurn.estateNamedIn(open.opening().text())
+                        : known);
     }
 
     /** Lets the danger detector read the text together with the fragment before it, if there is one. */
@@ -163,7 +173,12 @@ public final class Message {
 
     /** Reads the place that replaces a ticket's. What the words leave out stays: the building, the unit, the floor or the flat. */
     public PlaceMatch correctedPlace(String words, KnownTicket ticket) {
-        return KnownPlace.of(reader, ticket).correctedBy(analyses().gloss(words));
+        return KnownPlace.of(reader, ticket).correctedBy(forPlaces(words));
+    }
+
+    /** Returns a part as the readers of places need it. A translation would drop a masked name. */
+    public String forPlaces(String part) {
+        return isEnglish() ? analyses().gloss(unmasked(part)) : part;
     }
 
     /** Returns a part of the text with its place and time. */
@@ -172,7 +187,11 @@ public final class Message {
                 part,
                 key -> key.equals(text)
                         ? reader.words(key, tap, context)
-                        : reader.words(withoutListMarks(key), "", context).withText(key));
+                        : reader.words(
+                                        withoutListMarks(key),
+                                        "",
+                                        context == null ? reader.estateNamedIn(text) : context)
+                                .withText(key));
     }
 
     /** Only the whole message shows that the 2 in 2、5号楼 is the mark of a second point. */

@@ -1,10 +1,14 @@
 package org.bandeng.interpreter;
 
 import java.time.LocalDateTime;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import lombok.With;
 import org.bandeng.chinese.TextPattern;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -18,6 +22,7 @@ import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.TimeMatch;
 import org.bandeng.dialog.slot.PlaceWords;
 import org.bandeng.nlu.Understanding;
+import org.bandeng.nlu.place.EstateResolver;
 import org.bandeng.nlu.place.PlaceReading;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +31,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param home the resident's address; null if unknown
  * @param now the time in the community's zone
+ * @param estate the {@linkplain EstateResolver#presumed presumed} estate; null if there is none
  */
 public record MessageReader(
         Understanding understanding,
         PlaceDirectory directory,
         @Nullable HomeAddress home,
-        LocalDateTime now) {
+        LocalDateTime now,
+        @With @Nullable Place estate) {
 
     private static final Pattern ADDRESS =
             Pattern.compile("[0-9一二三四五六七八九十]{1,3}(?:号楼|栋|幢)(?: ?[0-9一二三四五六七八九十]{1,2}单元)?(?:[0-9]{3,4})?");
@@ -47,10 +54,21 @@ public record MessageReader(
     private static final TextPattern INTRODUCTION = TextPattern.compile(
             "^(?:.{0,4}好[，,！! ])?(?:(?:我|本人)家?[是住][^，,。 ]{0,20}(?:[0-9室楼栋幢]|单元)的?|[^，,。 诉报]{2,24}(?:居民|业主|住户|租户))[，,。 ]");
 
+    /** Creates a reader that knows only the home of its writer. */
+    public MessageReader(
+            Understanding understanding, PlaceDirectory directory, @Nullable HomeAddress home, LocalDateTime now) {
+        this(
+                understanding,
+                directory,
+                home,
+                now,
+                new EstateResolver(directory).presumed(null, home == null ? null : home.place(), null));
+    }
+
     /** Returns a reader whose messages share their analyses. It is meant for one turn. */
     public MessageReader forOneTurn() {
         Understanding ofTurn = understanding.forOneTurn();
-        return ofTurn.equals(understanding) ? this : new MessageReader(ofTurn, directory, home, now);
+        return ofTurn.equals(understanding) ? this : new MessageReader(ofTurn, directory, home, now, estate);
     }
 
     /** Hides the directory's names, which carry no meaning. Only a reader {@link #forOneTurn} can read their places afterwards. */
@@ -90,24 +108,56 @@ public record MessageReader(
                 return new PlaceMatch(List.of(new Candidate("", address.group())), true, true);
             }
         }
-        PlaceReading reading = understanding.place(text, directory, context);
+        PlaceReading reading = read(text, context);
+        if (directory.hasSeveralEstates()
+                && reading.estates().size() > 1
+                && !reading.places().isEmpty()) {
+            return unplaced(
+                    reading.places().stream()
+                            .collect(Collectors.toMap(
+                                    directory::compoundOf,
+                                    place -> candidate(place, reading.nameOf(place)),
+                                    (first, next) -> first,
+                                    LinkedHashMap::new))
+                            .values(),
+                    reading.written().text(),
+                    reading.written().inside().isEmpty());
+        }
         // Outdoors, any of several buildings will do, but not those of several compounds.
         PlaceMatch match =
-                isAmongOtherCompounds(reading) ? HomeAddress.match(reading) : HomeAddress.match(text, reading, home);
+                reading.estates().size() > 1 ? HomeAddress.match(reading) : HomeAddress.match(text, reading, home);
         return (match.wide() || !match.named()) && isEverywhere(text)
                 ? wholeEstate(match, context)
                 : spotAfterIntroduction(text, match).orElse(match);
     }
 
-    private boolean isAmongOtherCompounds(PlaceReading reading) {
-        return reading.places().size() > 1
-                && reading.places().stream()
-                                .map(directory::compoundOf)
-                                .distinct()
-                                .count()
-                        > 1
-                && reading.places().stream()
-                        .noneMatch(place -> home != null && directory.isWithin(home.place(), place));
+    /** Finds a text's place in the directory. Without a context, the presumed estate is one. */
+    public PlaceReading read(String text, @Nullable Place context) {
+        return understanding.place(text, directory, context == null ? estate : context);
+    }
+
+    /** Returns the estate that a text names beyond doubt; null if it names none, or there is no choice. */
+    public @Nullable Place estateNamedIn(String text) {
+        PlaceReading reading = directory.hasSeveralEstates() ? read(text, null) : PlaceReading.NOWHERE;
+        return reading.namesEstate()
+                        && reading.estates().size() == 1
+                        && directory.estates().containsAll(reading.estates())
+                ? reading.estates().get(0)
+                : null;
+    }
+
+    /** Returns a place that may be in any of some estates. */
+    public static PlaceMatch inAnyOf(List<Place> estates, String words) {
+        return unplaced(
+                estates.stream().map(each -> candidate(each, each.fullName())).toList(), words, true);
+    }
+
+    static PlaceMatch unplaced(Collection<Candidate> perEstate, String words, boolean wide) {
+        return new PlaceMatch(List.copyOf(perEstate), false, true, wide, words);
+    }
+
+    static Candidate candidate(Place place, String name) {
+        return new Candidate(String.valueOf(place.id().value()), name);
     }
 
     /** The writer's address only says in which estate the spot is: 我是3号楼的业主，篮球场的灯坏了. */
@@ -126,6 +176,9 @@ public record MessageReader(
 
     /** It is the estate that is named, or else the one that is being talked about, or the resident's. */
     private PlaceMatch wholeEstate(PlaceMatch named, @Nullable Place context) {
+        if (!named.named() && estatesNear(context).size() > 1) {
+            return inAnyOf(estatesNear(context), "");
+        }
         List<Candidate> places = named.named()
                 ? named.places()
                 : HomeAddress.match(new PlaceReading(estatesNear(context), "", "", "", true))
@@ -138,15 +191,10 @@ public record MessageReader(
         return EVERYWHERE.occursIn(text);
     }
 
-    /** Returns the compound of a place, or else the resident's, or else all that have buildings. */
+    /** Returns the compound of a place, or else the presumed one or the resident's, or else all estates. */
     public List<Place> estatesNear(@Nullable Place context) {
-        Place near = context != null ? context : home == null ? null : home.place();
-        return near != null
-                ? List.of(directory.compoundOf(near))
-                : directory.ofKind(Place.Kind.BUILDING).stream()
-                        .map(directory::compoundOf)
-                        .distinct()
-                        .toList();
+        Place near = context != null ? context : estate != null || home == null ? estate : home.place();
+        return near != null ? List.of(directory.compoundOf(near)) : directory.estates();
     }
 
     /** Returns the floor, room or bay that the words name at a place; empty if they name none. */
@@ -156,8 +204,7 @@ public record MessageReader(
     }
 
     public static PlaceMatch only(Place place, String detail) {
-        return new PlaceMatch(
-                List.of(new Candidate(String.valueOf(place.id().value()), place.fullName() + detail)), true, true);
+        return new PlaceMatch(List.of(candidate(place, place.nameWith(detail))), true, true);
     }
 
     /** Gives words the place of a ticket. A floor or a room that they name replaces the ticket's: 四楼的灯也坏了. */
@@ -170,7 +217,7 @@ public record MessageReader(
     /** Reads a place next to an earlier one: after 6号楼3单元, 4单元 is in the same building. */
     public PlaceMatch placeNear(String text, @Nullable PlaceId earlier) {
         Place before = placeWithId(earlier);
-        return HomeAddress.match(understanding.place(text, directory, before == null ? null : buildingOf(before)));
+        return HomeAddress.match(read(text, before == null ? null : buildingOf(before)));
     }
 
     /** Returns whether a match is a building or unit that neither contains the place nor lies in it. */
@@ -190,7 +237,7 @@ public record MessageReader(
      * @param position longitude and latitude in degrees, separated by a comma
      */
     public Input.Position position(String label, String position) {
-        PlaceReading named = understanding.place(label, directory);
+        PlaceReading named = read(label, null);
         PlaceReading place = named.named()
                 ? named
                 : Position.parse(position)

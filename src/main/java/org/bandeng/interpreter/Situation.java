@@ -67,11 +67,16 @@ public record Situation(
      * An emergency that the sender has reported.
      *
      * @param calledOff whether they have confirmed that it is over
+     * @param estateAsked whether the last reply has asked if its presumed estate is right
      */
-    public record Emergency(String kind, KnownTicket ticket, boolean calledOff) {
+    public record Emergency(String kind, KnownTicket ticket, boolean calledOff, boolean estateAsked) {
 
         /** For this long, words that name no other matter are about the emergency. */
         public static final Duration SAME_TALK = Duration.ofHours(3);
+
+        public Emergency(String kind, KnownTicket ticket, boolean calledOff) {
+            this(kind, ticket, calledOff, false);
+        }
     }
 
     /**
@@ -106,7 +111,11 @@ public record Situation(
                 tickets.stream().map(ofTicket).toList(),
                 emergency == null
                         ? null
-                        : new Emergency(emergency.kind, ofTicket.apply(emergency.ticket), emergency.calledOff),
+                        : new Emergency(
+                                emergency.kind,
+                                ofTicket.apply(emergency.ticket),
+                                emergency.calledOff,
+                                emergency.estateAsked),
                 change.apply(asked),
                 latest);
     }

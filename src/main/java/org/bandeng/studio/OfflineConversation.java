@@ -19,6 +19,7 @@ import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.EnglishReplies;
+import org.bandeng.conversation.EstateEvidence;
 import org.bandeng.conversation.InboundMessageWriter;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.Situations;
@@ -166,7 +167,7 @@ final class OfflineConversation {
     }
 
     private MessageContext context(String text, Surroundings around) {
-        return new MessageContext(
+        MessageContext context = new MessageContext(
                 new Resident(
                         new ResidentId(0),
                         new OpenId("simulated"),
@@ -186,6 +187,7 @@ final class OfflineConversation {
                 release,
                 reader(around.home(), around.now()),
                 MessageContext.Understood.NOTHING);
+        return new EstateEvidence(context, clock(around).instant()).atStart();
     }
 
     MessageReader reader(@Nullable HomeAddress home, LocalDateTime now) {

@@ -7,6 +7,7 @@ import org.bandeng.chinese.Clauses;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
 import org.bandeng.conversation.EnglishReplies;
+import org.bandeng.conversation.EstateEvidence;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.Plan;
 import org.bandeng.conversation.TurnResult;
@@ -60,7 +61,8 @@ public class CommandExecutor {
 
     /** Carries out the plan. Any text ends an open confirmation. */
     public Mono<TurnResult> execute(Plan plan, MessageContext given) {
-        MessageContext context = plan.english() ? given.inEnglish() : given;
+        MessageContext context =
+                new EstateEvidence(plan.english() ? given.inEnglish() : given, clock.instant()).after(plan.text());
         return carryOut(plan, context).map(new EnglishReplies(context)::applyTo);
     }
 

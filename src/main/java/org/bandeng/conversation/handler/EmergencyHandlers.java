@@ -6,6 +6,7 @@ import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
+import org.bandeng.conversation.EstateQuestions;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.state.StoredConversation;
@@ -104,7 +105,20 @@ public class EmergencyHandlers implements CommandHandlers {
                                 .then(find));
     }
 
+    private Mono<TurnResult> withoutEstate(EmergencyCommand.UpdateEmergency command, MessageContext context) {
+        String number = command.ticket().number();
+        String place = command.words().place().one().name();
+        return actions.execute(new DialogAction.LocateTicket(number, "", place), context)
+                .then(Mono.defer(() -> actions.execute(
+                        new DialogAction.AddToTicket(number, command.words().text()), context)))
+                .thenReturn(TurnResult.silent(context.before())
+                        .withParts(new EstateQuestions(context).ofUnplacedAlarm(place)));
+    }
+
     private Mono<TurnResult> update(EmergencyCommand.UpdateEmergency command, MessageContext context) {
+        if (command.wants().equals(EmergencyCommand.UpdateEmergency.ELSEWHERE)) {
+            return withoutEstate(command, context);
+        }
         return find(command.ticket(), context).flatMap(known -> {
             known.put("alarm", command.kind());
             known.put("wants", command.wants());

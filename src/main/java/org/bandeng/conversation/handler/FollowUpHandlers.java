@@ -10,6 +10,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
+import org.bandeng.conversation.EstateQuestions;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.StandardAnswers;
 import org.bandeng.conversation.TurnResult;
@@ -60,6 +61,8 @@ public class FollowUpHandlers implements CommandHandlers {
                                 run(command, context.with(context.before().withoutTop()))),
                 CommandHandler.of(FollowUpCommand.OtherProblem.class, (command, context) -> note(command, context)
                         .then(Mono.defer(() -> dialogs.runEvent("not-understood", context)))),
+                CommandHandler.of(FollowUpCommand.Relocate.class, (move, context) -> answer(move, context)
+                        .map(result -> new EstateQuestions(context).afterMove(move, result))),
                 CommandHandler.of(FollowUpCommand.class, this::answer));
     }
 

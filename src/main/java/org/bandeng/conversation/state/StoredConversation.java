@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param asked the ids of the questions that are still unanswered, once for each time that they were asked
  * @param subject what the last message was about; null if it had no subject
  * @param passedOnAt when the bot last handed words over without being asked to; null if it has not, or was asked to since
+ * @param estate null unless there are several estates, and the resident has named one
  */
 public record StoredConversation(
         int version,
@@ -42,7 +43,8 @@ public record StoredConversation(
         @With @Nullable Integer lastQuestion,
         @With List<String> asked,
         @With @Nullable StoredSubject subject,
-        @With @Nullable Instant passedOnAt) {
+        @With @Nullable Instant passedOnAt,
+        @With @Nullable StoredEstate estate) {
 
     /**
      * An emergency that a resident reported.
@@ -93,6 +95,7 @@ public record StoredConversation(
             null,
             List.of(),
             null,
+            null,
             null);
 
     public StoredConversation {
@@ -112,7 +115,8 @@ public record StoredConversation(
                 && answers == null
                 && lastQuestion == null
                 && subject == null
-                && passedOnAt == null;
+                && passedOnAt == null
+                && estate == null;
     }
 
     /** Returns the answers that the resident still has in sight. */
@@ -148,7 +152,8 @@ public record StoredConversation(
                 lastQuestion,
                 asked,
                 subject,
-                passedOnAt);
+                passedOnAt,
+                estate);
     }
 
     /** Returns the state with the emergency of a ticket, which may have been lost or have grown old. */

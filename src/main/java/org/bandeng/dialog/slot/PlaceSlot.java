@@ -94,7 +94,7 @@ public record PlaceSlot(boolean home, boolean ifNeeded) implements SlotType {
             return new SlotMatch.Filled(position.place().one().answer(), "位置");
         }
         if (input instanceof Input.Position position && position.place().isAmbiguous()) {
-            return new SlotMatch.Several(position.place().places());
+            return several(position.place());
         }
         if (input instanceof Input.Position position && !position.label().isBlank()) {
             return new SlotMatch.Filled(new Answer("", position.label()), "位置");
@@ -106,11 +106,15 @@ public record PlaceSlot(boolean home, boolean ifNeeded) implements SlotType {
             String names = moment.offered().stream().map(Candidate::name).collect(Collectors.joining("、"));
             return new SlotMatch.Filled(new Answer(moment.offered().get(0).value(), names), "都是");
         }
-        Optional<Candidate> chosen = CandidateMatcher.match(words.text(), moment.offered());
+        Optional<Candidate> chosen =
+                CandidateMatcher.match(words.text(), moment.offered()).filter(one -> isMeant(one, words, moment));
         if (chosen.isPresent()) {
             return new SlotMatch.Filled(chosen.get().answer(), "选了一个");
         }
         PlaceMatch match = words.analysis().place();
+        if (match.lacksEstate()) {
+            return several(match);
+        }
         if (match.isOne() && (match.complete() || moment.tries() > 0 || (ifNeeded && !match.wide()))) {
             return new SlotMatch.Filled(match.one().answer(), "“" + words.text() + "”");
         }
@@ -123,6 +127,37 @@ public record PlaceSlot(boolean home, boolean ifNeeded) implements SlotType {
                 : match.isAmbiguous()
                         ? new SlotMatch.Filled(withDescription(Answer.NOTHING, description(words.text())), "原话")
                         : unknown(words, moment);
+    }
+
+    private static SlotMatch several(PlaceMatch match) {
+        String words = match.unplaced();
+        return words == null
+                ? new SlotMatch.Several(match.places())
+                : new SlotMatch.Unplaced(
+                        words, match.places().size() <= PlaceMatch.MOST_ESTATES_LISTED ? match.places() : List.of());
+    }
+
+    /** The directory beats a likeness with the menu: 金水湾 is not 御景湾, and neither is a name that the directory lacks. */
+    private static boolean isMeant(Candidate chosen, Input.Words words, ParseContext moment) {
+        PlaceMatch said = words.place();
+        boolean quoted = !said.lacksEstate()
+                && !lacksEstate(moment.coarse())
+                && chosen.name().contains(AnswerPatterns.normalize(words.text()));
+        if (AnswerPatterns.ordinal(words.text()) > 0 || quoted) {
+            return true;
+        }
+        return said.places().isEmpty()
+                ? !lacksEstate(moment.coarse())
+                : !said.lacksEstate()
+                        && said.places().stream()
+                                .anyMatch(each -> each.value().equals(chosen.value())
+                                        || chosen.name().startsWith(each.name())
+                                        || each.name().startsWith(chosen.name()));
+    }
+
+    /** Returns whether a question has kept words for a place, and waits for their estate. */
+    public static boolean lacksEstate(Answer coarse) {
+        return coarse.value().isEmpty() && !coarse.text().isEmpty();
     }
 
     private static SlotMatch unknown(Input.Words words, ParseContext moment) {

@@ -40,6 +40,13 @@ public sealed interface SlotMatch {
      */
     record Partial(Candidate candidate, boolean wide) implements SlotMatch {}
 
+    /**
+     * The input names a place, but not its estate.
+     *
+     * @param menu one candidate for each possible estate; empty if there are too many to list
+     */
+    record Unplaced(String words, List<Candidate> menu) implements SlotMatch {}
+
     record Skipped() implements SlotMatch {}
 
     record None() implements SlotMatch {}

@@ -1,6 +1,7 @@
 package org.bandeng.interpreter.clause;
 
 import org.bandeng.dialog.NeighbourComplaint;
+import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.interpreter.KnownPlace;
 
 /** Recognizes a message that only names a place: 地下车库, 7号楼1单元一楼那家. It begins a report, and does not say who lives there. */
@@ -15,9 +16,10 @@ public final class BarePlace {
         // People leave the speaker out: 家在3栋.
         boolean own = PlaceChangeReader.LIVES_THERE.matcher("我" + text).find()
                 || (text.contains("我") && !NeighbourComplaint.pointsAtNeighbour(text));
-        return said.place().isOne()
+        PlaceMatch place = said.place().lacksEstate() ? said.place().outdoors() : said.place();
+        return place.isOne()
                 && !own
                 && !reader.ownsMistake(text)
-                && reader.lettersBeside(NeighbourComplaint.withoutHousehold(text), said.place()) == 0;
+                && reader.lettersBeside(NeighbourComplaint.withoutHousehold(text), place) == 0;
     }
 }

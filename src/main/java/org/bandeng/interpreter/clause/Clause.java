@@ -147,7 +147,7 @@ public record Clause(
     public Optional<PlaceChange> placeChange(KnownTicket ticket) {
         String number = "(?<![0-9元楼层] ?)" + Pattern.quote(ticket.number()) + "(?![0-9室])";
         return once(ticket, () -> PlaceChangeReader.of(message.reader(), ticket)
-                .read(message.analyses().gloss(text).replaceAll(number, " ")));
+                .read(message.forPlaces(text).replaceAll(number, " ")));
     }
 
     /** Returns what it says about the place of the unfinished report. */

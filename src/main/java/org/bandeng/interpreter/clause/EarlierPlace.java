@@ -8,6 +8,7 @@ import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.MessageReader;
+import org.bandeng.interpreter.PlaceCompletion;
 import org.bandeng.interpreter.Situation;
 
 /**
@@ -45,6 +46,13 @@ public record EarlierPlace(MessageReader reader, Place place, String detail, boo
     /** Gives a report that has waited for its turn the place that was just named for the one before it. */
     public Input.Words waiting(Clause words, Input.Words request) {
         PlaceMatch known = request.place();
+        String unplaced = known.unplaced();
+        if (unplaced != null) {
+            return new PlaceCompletion(reader, null, unplaced)
+                    .with(reader.directory().compoundOf(place).fullName())
+                    .map(request::at)
+                    .orElse(request);
+        }
         if (known.isClear()
                 || (words.place().named() && !known.places().isEmpty())
                 || !words.situation()

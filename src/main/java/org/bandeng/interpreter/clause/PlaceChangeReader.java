@@ -21,6 +21,7 @@ import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.MessageReader;
+import org.bandeng.nlu.place.PlaceReading;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -215,14 +216,22 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
                     MessageReader.only(Objects.requireNonNull(known.place()), "（" + known.nameOf(place) + "）");
             return Optional.of(new PlaceChange(PlaceChange.Kind.REFINES, part, words, true, PlaceMatch.NOWHERE));
         }
-        return kindOf(place, naming, plain, mistake)
+        return kindOf(place, naming, plain, mistake || (saysOnlyWhere(text, place) && isOnlyEstate(words)))
                 .map(kind ->
                         new PlaceChange(kind, place, words, saysOnlyWhere(text, place), homeIn(text, place, mistake)));
     }
 
+    /** An estate's name alone corrects the one that the receipt has named. */
+    private boolean isOnlyEstate(String words) {
+        PlaceReading said = known.reader().read(words, null);
+        return known.reader().directory().hasSeveralEstates()
+                && said.namesEstate()
+                && said.written().inside().isEmpty();
+    }
+
     /** The receipt has asked where it is, so an address in any wording is the answer. */
     private boolean isAwaited() {
-        return known.isVague()
+        return (known.isVague() || known.lacksEstate())
                 && !script.equals("emergency")
                 && new ReportPlace(known.reader(), script, report).lacksPart(known);
     }
@@ -320,7 +329,14 @@ record PlaceChangeReader(KnownPlace known, String report, String script) {
 
     long lettersBeside(String words, PlaceMatch place) {
         Place named = known.reader().placeWithId(place.one().value());
-        String said = report + known.name() + place.one().name() + (named == null ? "" : named.aliases());
+        String said = report
+                + known.name()
+                + place.one().name()
+                + (named == null
+                        ? ""
+                        : known.reader().directory().selfAndAncestors(named).stream()
+                                .map(Place::aliases)
+                                .toList());
         String rest = Denials.removeFrom(MISTAKE.replaceAll(QUOTED.replaceAll(words, " "), " "));
         return FILLERS.replaceAll(rest, "")
                 .chars()

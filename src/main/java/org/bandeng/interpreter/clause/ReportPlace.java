@@ -42,37 +42,52 @@ public record ReportPlace(MessageReader reader, String category, String report) 
     /** What a repairer still needs to find the problem. */
     public enum Missing implements Coded {
         NOTHING,
+        ESTATE,
         PLACE,
         BUILDING,
         UNIT
     }
 
-    /** Returns the place with which the report needs no question; empty if the script is to take the resident's home, or else to ask. */
+    /** Returns the place with which the report needs no question; empty if the script is to take the resident's home, or else to ask. If it lacks only its estate, the script asks for that. */
     public Optional<PlaceMatch> settled(PlaceMatch named, Script script) {
         if (named.isClear()) {
             return Optional.of(named);
         }
+        if (named.places().isEmpty()
+                && reading().isOutside()
+                && !reading().written().inside().isEmpty()) {
+            return Optional.of(PlaceMatch.inWords(reading().written().text()));
+        }
         // Words that name only a subject are asked what is wrong, and the answer may say where.
-        if (AnswerPatterns.isVague(report, script)) {
+        if (AnswerPatterns.isVague(report, script) || named.lacksEstate()) {
             return Optional.empty();
         }
         String written = reader.understanding().analyses().names().unmask(report);
         return PlaceSlot.spotIn(Input.Words.of(written).at(named))
-                .map(spot -> one(spot.value(), spot.text()))
+                .map(spot -> spot.value().isEmpty() && isEstateOpen()
+                        ? MessageReader.inAnyOf(estates(), spot.text())
+                        : one(spot.value(), spot.text()))
                 .or(() -> withoutSpot(named, script));
     }
 
     private Optional<PlaceMatch> withoutSpot(PlaceMatch named, Script script) {
         List<Place> compounds = named.places().isEmpty()
-                ? reader.estatesNear(null)
+                ? estates()
                 : named.places().stream()
                         .flatMap(each -> compoundOf(each.value()).stream())
                         .distinct()
                         .toList();
-        if ((compounds.size() > 1 || isLeftToScript(named, script)) && !FeeDispute.isIn(category, report)) {
+        if (!named.named() && isAwayFromHome()) {
+            return Optional.of(PlaceMatch.NOT_NEEDED);
+        }
+        boolean fee = FeeDispute.isIn(category, report);
+        if (named.places().isEmpty() && isEstateOpen() && (fee || !needsBuilding(named, script))) {
+            return Optional.of(MessageReader.inAnyOf(compounds, ""));
+        }
+        if ((compounds.size() > 1 || isLeftToScript(named, script)) && !fee) {
             return Optional.empty();
         }
-        if (compounds.size() == 1 && isAddress(named)) {
+        if (compounds.size() == 1 && areBuildings(named)) {
             return Optional.of(one(
                     named.one().value(),
                     named.places().stream().map(Candidate::name).collect(Collectors.joining("、"))));
@@ -81,6 +96,32 @@ public record ReportPlace(MessageReader reader, String category, String report) 
         boolean spreads = script.head().spreads().stream().anyMatch(report::contains);
         return Optional.of(
                 spreads && compounds.size() == 1 ? MessageReader.only(compounds.get(0), "") : PlaceMatch.NOT_NEEDED);
+    }
+
+    private List<Place> estates() {
+        return reader.directory().hasSeveralEstates() ? reading().estates() : reader.estatesNear(null);
+    }
+
+    /** A shared location or a colleague's job outranks the home. */
+    private boolean isAwayFromHome() {
+        HomeAddress home = reader.home();
+        Place estate = reader.estate();
+        return home != null && estate != null && !reader.directory().isWithin(home.place(), estate);
+    }
+
+    private boolean isEstateOpen() {
+        return estates().size() > 1;
+    }
+
+    /** Returns whether a place's words name a building or an estate, although no place of the directory: 6号楼, 紫薇阁B座. */
+    public boolean isAddress(String words) {
+        PlaceReading said = reader.read(words, null);
+        return !said.written().estate().isEmpty()
+                || (said.estates().size() > 1 && !said.places().isEmpty());
+    }
+
+    private boolean needsBuilding(PlaceMatch named, Script script) {
+        return isIndoors() || isLeftToScript(named, script);
     }
 
     /** The script takes the writer's home, or asks if it is not known. */
@@ -97,8 +138,11 @@ public record ReportPlace(MessageReader reader, String category, String report) 
             boolean floor = new KnownPlace(reader, place, given.text()).detail().matches("负?[0-9].*");
             return place.kind() == Place.Kind.COMPOUND && floor ? new Answer(given.value(), place.fullName()) : given;
         }
-        if (PlaceWords.fitAnyBuilding(given.text())) {
+        if (PlaceWords.fitAnyBuilding(given.text()) && !isAddress(given.text())) {
             return given;
+        }
+        if (reader.directory().hasSeveralEstates()) {
+            return inSettledEstate(given);
         }
         List<Place> named = reading().places().stream()
                 .map(reader.directory()::compoundOf)
@@ -113,8 +157,24 @@ public record ReportPlace(MessageReader reader, String category, String report) 
                 String.valueOf(compound.id().value()), given.text().isEmpty() ? compound.fullName() : given.text());
     }
 
+    /** The place's text begins with the estate, so that the receipt names it. */
+    private Answer inSettledEstate(Answer given) {
+        PlaceReading own = reader.read(given.text(), null);
+        PlaceReading said = isAddress(given.text()) ? own : reading();
+        if (said.estates().size() != 1) {
+            return given.text().isEmpty() && isAddress(report)
+                    ? new Answer("", said.written().text())
+                    : given;
+        }
+        String spot = given.text().isEmpty() ? "" : "（" + given.text() + "）";
+        return MessageReader.only(said.estates().get(0), spot).one().answer();
+    }
+
     /** Returns what a ticket's place lacks. */
     public Missing missingIn(KnownPlace known) {
+        if (known.lacksEstate()) {
+            return reader.read(known.name(), null).isOutside() ? Missing.NOTHING : Missing.ESTATE;
+        }
         if (FeeDispute.isIn(category, report) || MessageReader.isEverywhere(report)) {
             return Missing.NOTHING;
         }
@@ -157,7 +217,7 @@ public record ReportPlace(MessageReader reader, String category, String report) 
     }
 
     private PlaceReading reading() {
-        return reader.understanding().place(report, reader.directory());
+        return reader.read(report, null);
     }
 
     private boolean isShort() {
@@ -175,7 +235,7 @@ public record ReportPlace(MessageReader reader, String category, String report) 
     }
 
     /** Returns whether it is one building or spot, or a few buildings. */
-    private boolean isAddress(PlaceMatch named) {
+    private boolean areBuildings(PlaceMatch named) {
         if (named.wide() || named.places().size() < 2) {
             return named.isOne() && !named.wide();
         }

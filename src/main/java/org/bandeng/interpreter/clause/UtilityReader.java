@@ -35,13 +35,15 @@ public record UtilityReader(NotificationTexts texts) {
     /** Returns empty if the words are about no utility. They may call the place by any of its names. */
     public Optional<Mention> read(Clause said, PlaceMatch place) {
         MessageReader reader = said.message().reader();
-        return read(
-                said.text(),
-                place.places().stream()
-                        .flatMap(candidate -> Stream.ofNullable(reader.placeWithId(candidate.value())))
-                        .flatMap(named -> reader.directory().selfAndAncestors(named).stream())
-                        .flatMap(named -> Stream.concat(Stream.of(named.name()), named.aliases().stream()))
-                        .toList());
+        Stream<String> names = place.places().stream()
+                .flatMap(candidate -> Stream.ofNullable(reader.placeWithId(candidate.value())))
+                .flatMap(named -> reader.directory().selfAndAncestors(named).stream())
+                .flatMap(named -> Stream.concat(Stream.of(named.name()), named.aliases().stream()));
+        // People write 5号楼 also in an estate that calls it 5栋.
+        String written = reader.directory().hasSeveralEstates()
+                ? reader.read(said.text(), null).written().inside()
+                : "";
+        return read(said.text(), Stream.concat(names, Stream.of(written)).toList());
     }
 
     /**

@@ -25,12 +25,16 @@ public sealed interface EmergencyCommand extends Command {
      * Passes on news of the open emergency.
      *
      * @param kind the kind of danger that the advice is for
-     * @param wants {@code more}, {@code hurry}, {@code called} or {@code advice}
+     * @param wants {@code more}, {@code hurry}, {@code called}, {@code advice} or {@link #ELSEWHERE}
      * @param called whether the sender has said that rescuers were called
      */
     record UpdateEmergency(
             KnownTicket ticket, String kind, String wants, boolean called, String need, Input.Words words)
-            implements EmergencyCommand {}
+            implements EmergencyCommand {
+
+        /** The sender denies the presumed estate. */
+        public static final String ELSEWHERE = "elsewhere";
+    }
 
     /**
      * Says that there never was any danger. It runs only as the answer to a question.

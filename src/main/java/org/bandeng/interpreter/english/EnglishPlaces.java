@@ -47,6 +47,8 @@ public record EnglishPlaces(NotificationTexts texts, PlaceDirectory directory) {
             "\\b(?:(?:i|we) (?:live|stay|rent)|(?:im|i am) from)\\b(?:[ ,#]++(?:in|at|building|block|unit|room|flat|apartment|\\d+)\\b){1,9}");
     private static final Pattern OWN_FLOOR =
             Pattern.compile("\\b(?:i|we) (?:live|stay|rent) on (?:the )?(?:" + FLOOR + ")");
+    private static final Pattern PHASE = Pattern.compile("\\bphase ?(\\d)\\b");
+    private static final int SHORT_ANSWER = 3;
     private static final Pattern CHINESE = Pattern.compile("(?<![0-9])[0-9]*+\\p{IsHan}[0-9\\p{IsHan}]*+");
 
     /** Matches "building 3", and also "3rd building", "no. 3 building" and "3# building". */
@@ -103,17 +105,34 @@ public record EnglishPlaces(NotificationTexts texts, PlaceDirectory directory) {
                 .findFirst();
     }
 
-    /** Foreigners write an estate's name in pinyin. */
+    /** Foreigners write an estate's name in pinyin, and often only its beginning. Names that are spelled alike all stay. */
     private String estate(String text) {
-        String letters = String.join("", EnglishText.of(text).words());
+        List<String> words = EnglishText.of(text).words();
+        String letters = String.join("", words);
         List<Place> estates = directory.ofKind(Place.Kind.COMPOUND);
-        return estates.stream()
-                .filter(estate -> estates.size() > 1
-                        && Stream.concat(Stream.of(estate.name()), estate.aliases().stream())
-                                .anyMatch(name -> FuzzyPinyin.isSpelledIn(name, letters)))
-                .map(Place::name)
-                .findFirst()
-                .orElse("");
+        List<String> spelled = estates.stream()
+                .filter(estate -> estates.size() > 1)
+                .flatMap(estate -> Stream.concat(
+                        estate.aliases().stream().filter(alias -> FuzzyPinyin.isSpelledIn(alias, letters)),
+                        Stream.of(spelledStart(estate.name(), letters))
+                                // Two syllables turn up by chance in a longer text.
+                                .filter(start -> start.equals(estate.name())
+                                        || start.length() > 2
+                                        || words.size() <= SHORT_ANSWER)))
+                .distinct()
+                .toList();
+        int longest = spelled.stream().mapToInt(String::length).max().orElse(0);
+        Matcher phase = PHASE.matcher(text);
+        return spelled.stream().filter(name -> name.length() == longest).collect(Collectors.joining(" "))
+                + (estates.size() > 1 && phase.find() ? phase.group(1) + "期" : "");
+    }
+
+    private static String spelledStart(String name, String letters) {
+        int end = 1;
+        while (end < name.length() && FuzzyPinyin.isSpelledIn(name.substring(0, end + 1), letters)) {
+            end++;
+        }
+        return end < 2 ? "" : name.substring(0, end);
     }
 
     private static String withDigits(String text) {
@@ -131,7 +150,7 @@ public record EnglishPlaces(NotificationTexts texts, PlaceDirectory directory) {
         for (List<String> names : texts.rows("english-places")) {
             text = text.replace(names.get(0), ", " + names.get(1) + ", ");
         }
-        return text.replaceAll("(?<![A-Za-z0-9])(\\d{3,4})室?$", ", room $1")
+        return text.replaceAll("(?<![A-Za-z0-9]|room )(\\d{3,4})室?$", ", room $1")
                 .replaceAll("([A-Za-z0-9]+)(?:号楼|栋|幢|座)", ", building $1, ")
                 .replaceAll("(\\d+)单元", ", unit $1, ")
                 .replaceAll("负(\\d+)层", ", basement $1, ")

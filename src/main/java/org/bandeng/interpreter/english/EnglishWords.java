@@ -28,7 +28,8 @@ public record EnglishWords(NotificationTexts texts, PlaceDirectory directory) {
                 chinese.understanding().inEnglish(categories, text -> words.gloss(text, categories)),
                 chinese.directory(),
                 chinese.home(),
-                chinese.now());
+                chinese.now(),
+                chinese.estate());
     }
 
     /** Returns whether a text has a phrase of the notice {@code english-LIST-words}. */

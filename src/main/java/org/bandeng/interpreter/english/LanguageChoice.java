@@ -59,7 +59,8 @@ public record LanguageChoice(Situation situation, Message message, Supplier<Engl
         return message.place().isOne()
                 && message.alarm().isEmpty()
                 && !AnswerPatterns.saysMoreThan(
-                        message.text(), message.place().one().name());
+                        message.text().replaceAll("[A-Za-z']{2,}", ""),
+                        message.place().one().name());
     }
 
     /** Only the Chinese detector reads a danger in characters or pinyin. */

@@ -52,6 +52,9 @@ final class OpenAlarm {
                     ? Decision.of(new FollowUpCommand.Comment(alarm, "picture", message.words()))
                     : decision;
         }
+        if (deniesOnlyEstate(decision)) {
+            return decision;
+        }
         if (callsOff(decision)) {
             return Decision.of(new EmergencyCommand.AllClear(alarm, message.words()));
         }
@@ -60,8 +63,16 @@ final class OpenAlarm {
         boolean complete = exact
                 || !(decision instanceof Decision.Execute)
                 || kept.stream().anyMatch(this::isOtherMatter);
-        boolean denies = !exact && !decision.mayDecline() && others.acute() && soundsLikeDenial() && isDenial(decision);
-        return unchanged && complete && !denies ? decision : aboutAlarm(withPlace(kept), decision);
+        return unchanged && complete && !deniesDanger(decision) ? decision : aboutAlarm(withPlace(kept), decision);
+    }
+
+    private static boolean deniesOnlyEstate(Decision decision) {
+        return decision.each(EmergencyCommand.UpdateEmergency.class)
+                .anyMatch(update -> update.wants().equals(EmergencyCommand.UpdateEmergency.ELSEWHERE));
+    }
+
+    private boolean deniesDanger(Decision decision) {
+        return !exact && !decision.mayDecline() && others.acute() && soundsLikeDenial() && isDenial(decision);
     }
 
     private Decision aboutAlarm(List<Command> commands, Decision decision) {
@@ -206,7 +217,8 @@ final class OpenAlarm {
         boolean hurry = decision.has(FollowUpCommand.Urge.class, FollowUpCommand.Complain.class);
         EmergencyBuilder builder = new EmergencyBuilder(situation, message);
         EmergencyCommand.UpdateEmergency update = builder.update(emergency, hurry ? "hurry" : "", false);
-        boolean unplaced = KnownPlace.of(message.reader(), alarm).isVague()
+        KnownPlace place = KnownPlace.of(message.reader(), alarm);
+        boolean unplaced = (place.isVague() || place.lacksEstate())
                 && !situation.isAskedBy("emergency")
                 && !decision.has(FollowUpCommand.Relocate.class);
         return unplaced ? builder.at(update, message.text()) : update;

@@ -4,15 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bandeng.community.Place;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.HomeAddress;
+import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.BarePlace;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.EstateWords;
 import org.bandeng.interpreter.clause.UtilityReader;
 import org.bandeng.interpreter.clause.UtilityReader.Mention;
 import org.bandeng.interpreter.command.Command;
@@ -52,7 +56,7 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
                 || !(usual instanceof Decision.Execute)
                 || command == null
                 || isForPerson(command)
-                || said.isOneCharacter()) {
+                || (said.isOneCharacter() && !said.place().named())) {
             return List.of();
         }
         if (situation.dialog().top() != null) {
@@ -78,6 +82,12 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
         }
         PlaceMatch place =
                 command instanceof DialogCommand.Start start ? start.request().place() : said.place();
+        // Another estate's notice explains no report. The answer to the question for the estate brings the right one.
+        if (!question
+                && turn.message().reader().directory().hasSeveralEstates()
+                && placeOrHome(place).equals(UNKNOWN_PLACE)) {
+            return List.of();
+        }
         return mention(place, asks)
                 .filter(mention -> mention.off() || command instanceof GeneralCommand.Ask)
                 .map(mention -> decisions(command, question, mention, placeOrHome(place)))
@@ -91,10 +101,15 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
         return situation
                 .dialogQuestion()
                 .filter(asked -> alone && asked.isForPlace() && place.isOne() && situation.isTakingReport())
-                .flatMap(asked -> utilities.read(said.read(asked.opening()).and(said), place))
+                .flatMap(asked -> utilities.read(withAnswer(said.read(asked.opening())), place))
                 .filter(mention -> mention.off() && mention.bare())
                 .map(mention -> List.of(Decision.of(new Outage(Outage.Kind.PLACED, mention.utility(), place.one()))))
                 .orElse(List.of());
+    }
+
+    /** The name of an estate is masked, and would pass for news. */
+    private Clause withAnswer(Clause opening) {
+        return new EstateWords(said).namesEstate() && BarePlace.isAllOf(said) ? opening : opening.and(said);
     }
 
     private Optional<Mention> mention(PlaceMatch place, boolean asks) {
@@ -163,6 +178,16 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
 
     private Candidate placeOrHome(PlaceMatch place) {
         HomeAddress home = turn.message().reader().home();
-        return place.isOne() ? place.one() : home == null || place.named() ? UNKNOWN_PLACE : home.candidate();
+        Place estate = turn.message().reader().estate();
+        if (place.named()) {
+            return place.isOne() ? place.one() : UNKNOWN_PLACE;
+        }
+        return place.isOne()
+                ? place.one()
+                : home != null
+                        ? home.candidate()
+                        : estate == null
+                                ? UNKNOWN_PLACE
+                                : MessageReader.only(estate, "").one();
     }
 }

@@ -50,6 +50,7 @@ public enum Rule implements Coded {
     REOPENING(Scope.ALL, ConfirmationRules::new, ConfirmationRules::reopening),
     DRAFT_PLACE(Scope.GUESS, DraftPlaceRule::new, DraftPlaceRule::apply),
     TICKET_PLACE(Scope.GUESS, PlaceRule::new, PlaceRule::apply),
+    ESTATE(Scope.ALL, EstateRule::new, EstateRule::apply),
     REPORT_PLACE(Scope.ALL, turn -> deciding(turn, new ReportPlaceRule(turn).apply())),
     PHONE(Scope.ALL, turn -> deciding(turn, new PhoneRule(turn).apply())),
     PROTEST(Scope.WORDS, ProtestRule::new, ProtestRule::apply),

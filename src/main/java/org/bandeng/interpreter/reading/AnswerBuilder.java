@@ -77,7 +77,7 @@ public record AnswerBuilder(Situation situation, Message message) {
         return PlaceAnswer.of(
                 situation,
                 message,
-                situation.isAskedBy("emergency") ? EmergencyBuilder.withoutUnitRequired(words) : words);
+                situation.isAskedBy("emergency") ? new EmergencyBuilder(situation, message).atOnce(words) : words);
     }
 
     /** A no counts in any words, and a yes must be exact. To danger, both must be plain: 不用 is no denial, and 好的 is no yes. */

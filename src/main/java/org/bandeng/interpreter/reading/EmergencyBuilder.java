@@ -6,17 +6,23 @@ import java.util.Optional;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.interpreter.KnownPlace;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
+import org.bandeng.interpreter.MessageReader;
+import org.bandeng.interpreter.PlaceCompletion;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.EstateWords;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.nlu.danger.AdviceTopics;
 import org.bandeng.nlu.danger.Hazard;
 import org.bandeng.nlu.danger.RescueCalls;
 import org.bandeng.nlu.danger.Triage;
+import org.bandeng.nlu.place.PlaceReading;
 
 /** Makes the commands for an emergency. */
 public record EmergencyBuilder(Situation situation, Message message) {
@@ -44,7 +50,7 @@ public record EmergencyBuilder(Situation situation, Message message) {
                 known,
                 AdviceTopics.of(known, text),
                 triage,
-                withoutUnitRequired(located.withText(whole)),
+                atOnce(located.withText(whole)),
                 raised.map(KnownTicket::number).orElse(""));
     }
 
@@ -70,13 +76,33 @@ public record EmergencyBuilder(Situation situation, Message message) {
         return situation
                 .dialogQuestion()
                 .map(asked -> message.words(asked.opening()).place())
-                .filter(PlaceMatch::isOne)
+                .filter(place -> place.isOne() || place.lacksEstate())
                 .map(place -> words.at(place));
     }
 
-    /** In an emergency, 3号楼 is enough to send somebody. They will find the unit. */
-    static Input.Words withoutUnitRequired(Input.Words words) {
-        return words.at(words.place().outdoors());
+    /** In an emergency, 3号楼 is enough to send somebody, and of several estates the right one is. The rest is asked afterwards. */
+    Input.Words atOnce(Input.Words words) {
+        MessageReader reader = message.reader();
+        PlaceMatch place = words.place().outdoors();
+        if (place.isClear() || !reader.directory().hasSeveralEstates()) {
+            return words.at(place);
+        }
+        PlaceReading said = reader.read(
+                words.text(), place.isOne() ? reader.placeWithId(place.one().value()) : null);
+        HomeAddress home = reader.home();
+        boolean atHome =
+                home != null && said.estates().equals(List.of(reader.directory().compoundOf(home.place())));
+        if (!place.named() && (said.estates().size() != 1 || situation.isAskedBy("emergency"))) {
+            return words;
+        }
+        if (!place.named() && home != null && atHome) {
+            return words.at(new PlaceMatch(List.of(home.candidate()), true, true));
+        }
+        String inside = said.written().inside();
+        return words.at(
+                said.estates().size() == 1
+                        ? MessageReader.only(said.estates().get(0), inside.isEmpty() ? "" : "（" + inside + "）")
+                        : PlaceMatch.inWords(said.written().text()));
     }
 
     /** Builds the update for a label's kind: empty, {@code hurry}, {@code called} or {@code question}. */
@@ -108,7 +134,10 @@ public record EmergencyBuilder(Situation situation, Message message) {
 
     /** Frightened people give their address in pieces, so a unit alone is in the emergency's building. */
     public EmergencyCommand.UpdateEmergency at(EmergencyCommand.UpdateEmergency update, String placeWords) {
-        PlaceMatch place = message.correctedPlace(placeWords, update.ticket());
+        PlaceMatch place =
+                new EstateWords(Clause.of(situation, message).read(placeWords)).mentionsEstateInPassing(update.ticket())
+                        ? PlaceMatch.NOWHERE
+                        : withBuildingOf(update.ticket(), message.correctedPlace(placeWords, update.ticket()));
         boolean news = place.isClear()
                 && !update.ticket().place().startsWith(place.one().name());
         Input.Words words = update.words();
@@ -121,6 +150,15 @@ public record EmergencyBuilder(Situation situation, Message message) {
                 news ? words.at(place) : words);
     }
 
+    /** An alarm's bare B2 is a building only once its estate is known. */
+    private PlaceMatch withBuildingOf(KnownTicket alarm, PlaceMatch place) {
+        return place.isOne()
+                ? new PlaceCompletion(message.reader(), null, "")
+                        .withBuildingIn(alarm.words(), place)
+                        .outdoors()
+                : place;
+    }
+
     /** Returns whether a danger needs a ticket of its own, because it is in another building or follows the all-clear. */
     public boolean isSecondEmergency(Situation.Emergency open) {
         PlaceMatch place = message.place();
@@ -131,9 +169,27 @@ public record EmergencyBuilder(Situation situation, Message message) {
         boolean otherKind = !aftermath && !List.of(UNSPECIFIC, open.kind()).contains(message.alarm());
         boolean denied = open.calledOff()
                 || (situation.confirmation(Confirmation.Kind.STILL_DANGER).isPresent() && addsHazard(open));
-        return message.reader().isOtherBuilding(place, open.ticket().placeId())
-                || (denied && otherKind)
-                || (open.calledOff() && place.named());
+        return isOtherBuilding(open, place) || (denied && otherKind) || (open.calledOff() && place.named());
+    }
+
+    /** While an estate is in doubt only the buildings' numbers can differ, because people repeat the alarm with the right estate. */
+    private boolean isOtherBuilding(Situation.Emergency open, PlaceMatch place) {
+        MessageReader reader = message.reader();
+        KnownTicket alarm = open.ticket();
+        boolean corrects =
+                open.estateAsked() && reader.read(message.text(), null).namesEstate();
+        if (!corrects && !place.lacksEstate() && !KnownPlace.of(reader, alarm).lacksEstate()) {
+            return reader.isOtherBuilding(place, alarm.placeId());
+        }
+        String first = buildingIn(corrects ? alarm.words() : alarm.place());
+        String second = buildingIn(message.text());
+        return !first.isEmpty() && !second.isEmpty() && !first.equals(second);
+    }
+
+    private String buildingIn(String words) {
+        String inside = message.reader().read(words, null).written().inside();
+        return inside.substring(
+                0, Math.max(0, Math.max(inside.indexOf("号楼"), Math.max(inside.indexOf('栋'), inside.indexOf('座')))));
     }
 
     /** The detector guesses the kind of a short follow-up badly: 还在抽. */

@@ -7,6 +7,7 @@ import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.PlaceMatch;
+import org.bandeng.dialog.slot.PlaceSlot;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.OpenQuestion;
@@ -66,7 +67,10 @@ public record PlaceAnswer(Situation situation, Message message, OpenQuestion.OfD
         if (said.places().isEmpty() && message.isEnglish() && english.has("home", words.text())) {
             return new DialogCommand.AddDetail(words);
         }
-        if (!said.named() && message.isEnglish() && english.isSpot(words.text())) {
+        if (!said.named()
+                && message.isEnglish()
+                && english.isSpot(words.text())
+                && !PlaceSlot.lacksEstate(asked.context().coarse())) {
             return answer(words, new PlaceMatch(List.of(new Candidate("", words.text())), true, true));
         }
         PartialAddress parts = new PartialAddress(

@@ -67,6 +67,7 @@ class ReportPlaceTest {
         ReportPlace rule = new ReportPlace(reader, category, report);
         PlaceMatch named = reader.words(report, "", null).place();
         return rule.settled(named, RELEASE.scripts().named(category).orElseThrow())
+                .filter(match -> !match.lacksEstate())
                 .map(match -> rule.ofTicket(match.isOne() ? match.one().answer() : Answer.NOTHING))
                 .map(place -> place.text() + " "
                         + rule.missingIn(new KnownPlace(reader, reader.placeWithId(place.value()), place.text())))

@@ -62,6 +62,22 @@ work-alerted: |-
   {summary}
   已经派给{staff.name}，还没接单，最晚{due}。请您也盯着。
 work-outside: 这不在您负责的范围，但是情况紧急，那边还没有人接，所以告诉您。
+# 有几个小区，急事还不知道在哪一个的时候。
+work-estate-unknown: |-
+  有急事，编号 {ticket.number}，还不知道在哪个小区，正在问居民。
+  {ticket.place}
+  {summary}
+  您是全社区的值班人员，请您也盯着。
+work-estate-presumed: |-
+  有急事，编号 {ticket.number}。居民没说是哪个小区，先记在：
+  {ticket.place}
+  {summary}
+  小区可能不对，请您也盯着。
+work-estate-possible: |-
+  有急事，编号 {ticket.number}，还不知道在哪个小区，可能在您负责的小区。
+  {ticket.place}
+  请先去看一下。查到了，请马上告诉派单员。
+work-estate-other: 编号 {ticket.number} 的急事不在您负责的小区，您不用去了。
 work-details: |-
   您接的编号 {ticket.number}（{ticket.title}）
   {ticket.place}
@@ -167,6 +183,10 @@ label-work-unassigned: 还没人接：
 label-work-taken: 已转走，不用办：
 label-work-passed-on: 转走了，等人接：
 label-work-alerted: 有急事：
+label-work-estate-unknown: 小区还不明：
+label-work-estate-presumed: 小区待核对：
+label-work-estate-possible: 可能在您处：
+label-work-estate-other: 在别处，不用去：
 label-work-relocated: 地点改了：
 label-work-deadline-changed: 时限改了：
 label-work-postponed: 上门改期了：

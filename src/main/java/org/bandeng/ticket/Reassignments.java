@@ -24,7 +24,7 @@ import reactor.core.publisher.Mono;
 /** Decides who gets a ticket next when it is dispatched, declined, escalated, reopened or stalled. It stores nothing. */
 @Service
 @RequiredArgsConstructor
-class Reassignments {
+public class Reassignments {
 
     private final TicketStore store;
     private final TicketRepository tickets;
@@ -206,7 +206,7 @@ class Reassignments {
         return new Deadlines(rules.routing(), rules.calendar(), clock.getZone());
     }
 
-    Mono<AssignmentPolicy> loadAssignmentPolicy() {
+    public Mono<AssignmentPolicy> loadAssignmentPolicy() {
         return places.directory()
                 .zipWith(
                         areaRoles.assignments(),

@@ -41,7 +41,7 @@ import reactor.core.publisher.Mono;
 class AssigneeNotifications {
 
     /** The pushes after which somebody may set off. */
-    private static final List<String> CALLS = List.of(OFFERED, UNASSIGNED, AssigneePushes.ALERTED);
+    static final List<String> CALLS = List.of(OFFERED, UNASSIGNED, AssigneePushes.ALERTED);
 
     /** The pushes that ask for a step which has been taken once the status changes. */
     private static final List<String> OUTDATED_BY_PROGRESS = List.of(OFFERED, "work-reminder", "work-overdue");
@@ -59,6 +59,7 @@ class AssigneeNotifications {
     private final TicketViewers viewers;
     private final AssigneePushes pushes;
     private final SummaryPushes summaries;
+    private final EstateAlerts estates;
     private final TicketRepository tickets;
     private final LeaveRepository leaves;
     private final Clock clock;
@@ -70,9 +71,14 @@ class AssigneeNotifications {
         }
         return dropOutdated(change)
                 .then(notifyAssignee(change))
-                .then(notifyStaff(change.before().assignee(), change.toFormerAssignee(), event))
+                .then(estates.release(change))
+                .flatMap(released -> released.stream()
+                                .anyMatch(id -> id.equals(change.before().assignee()))
+                        ? Mono.empty()
+                        : notifyStaff(change.before().assignee(), change.toFormerAssignee(), event))
                 .then(notifyAlerted(change))
                 .then(notifyOffice(change))
+                .then(estates.alert(change))
                 .then(
                         new VisitChange(change).isOneSidedMove()
                                 ? notifyDispatchers("work-postponed", event)

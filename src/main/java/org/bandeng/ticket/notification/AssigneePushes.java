@@ -96,6 +96,30 @@ class AssigneePushes {
                         (notice.equals(UNASSIGNED) && ticket.urgent()) || notice.equals(NO_DANGER)
                                 ? viewers.outlineForAlert(ticket)
                                 : Mono.empty());
+        return send(member, notice, seen, ticket, event, wording, duplicate);
+    }
+
+    /** Sends word of an emergency whose estate is in doubt, or has changed. Whoever may not see it gets its outline. */
+    Mono<Void> sendAboutEstate(StaffMember member, String notice, String wording, TicketEvent event) {
+        Ticket alarm = event.ticket();
+        return send(
+                member,
+                notice,
+                viewers.asSeenBy(member, alarm).switchIfEmpty(viewers.outlineForAlert(alarm)),
+                alarm,
+                event,
+                wording,
+                "");
+    }
+
+    private Mono<Void> send(
+            StaffMember member,
+            String notice,
+            Mono<Ticket> seen,
+            Ticket ticket,
+            TicketEvent event,
+            String wording,
+            String duplicate) {
         return Mono.justOrEmpty(member.recipient())
                 .flatMap(resident -> viewers.visibilityOf(member)
                         .flatMap(visibility -> seen.map(

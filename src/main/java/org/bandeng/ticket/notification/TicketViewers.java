@@ -6,6 +6,7 @@ import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.notification.NoticeHistory;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
@@ -77,7 +78,17 @@ public class TicketViewers {
 
     /** Returns the outline with the directory's name of the place, which has no room. */
     Mono<Ticket> outlineForAlert(Ticket ticket) {
-        return places.directory().map(directory -> TicketVisibility.outline(ticket, directory.nameOf(ticket.place())));
+        return places.directory()
+                .map(directory -> TicketVisibility.outline(
+                        ticket,
+                        ticket.place() == null
+                                ? withoutRoom(dialogs.release().placeIn(ticket.placeText(), directory))
+                                : directory.nameOf(ticket.place())));
+    }
+
+    /** An alarm without an estate has only words for its building. */
+    private static String withoutRoom(PlaceReading place) {
+        return place.written().text().replaceAll("(?<=号楼|单元|[栋座]|-[0-9]{1,2})-?[0-9]{1,4}[A-Z]?(?=、|$)", "");
     }
 
     /** Returns the actor for a command. A colleague who may not work on the ticket acts as a steward, and so changes nothing. */

@@ -3,6 +3,7 @@ package org.bandeng.ticket.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.bandeng.dialog.yaml.NotificationFiles;
 import org.junit.jupiter.api.Test;
 
@@ -21,13 +22,14 @@ class StaffPushKindsTest {
         "work-appointment-reminder"
     };
 
-    /** A new kind of push needs a case in StaffPushesIT, JobTalkIT, NewsForStaffIT, BlockedCarIT, LeaveIT, WaitsIT, DangerQuestionIT or DeliveredKnowledgeIT. */
+    private static final String[] ABOUT_AN_ESTATE = {
+        "work-estate-unknown", "work-estate-presumed", "work-estate-possible", "work-estate-other"
+    };
+
+    /** A new kind of push needs a case in StaffPushesIT, JobTalkIT, NewsForStaffIT, BlockedCarIT, LeaveIT, WaitsIT, DangerQuestionIT, EstateAlarmsIT or DeliveredKnowledgeIT. */
     @Test
     void noKindOfPushIsLeftOut() {
-        assertThat(NotificationFiles.names())
-                .filteredOn(name -> name.startsWith("work-") && !name.matches(REPLIES))
-                .contains(ABOUT_A_VISIT)
-                .filteredOn(name -> !List.of(ABOUT_A_VISIT).contains(name))
+        assertThat(pushesBeside(ABOUT_A_VISIT, ABOUT_AN_ESTATE))
                 .containsExactlyInAnyOrder(
                         "work-offered",
                         "work-reminder",
@@ -82,5 +84,13 @@ class StaffPushKindsTest {
                         "work-danger-unanswered",
                         "work-person-requested",
                         "work-voice");
+    }
+
+    private static List<String> pushesBeside(String[]... groups) {
+        List<String> grouped = Stream.of(groups).flatMap(Stream::of).toList();
+        assertThat(NotificationFiles.names()).containsAll(grouped);
+        return NotificationFiles.names().stream()
+                .filter(name -> name.startsWith("work-") && !name.matches(REPLIES) && !grouped.contains(name))
+                .toList();
     }
 }

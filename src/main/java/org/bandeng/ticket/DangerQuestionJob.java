@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.chinese.Excerpt;
@@ -18,6 +19,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.history.DangerQuestions;
 import org.bandeng.data.DueJob;
 import org.bandeng.interpreter.Confirmation;
+import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.notification.NotificationService;
@@ -88,7 +90,7 @@ class DangerQuestionJob {
                 .with("text", Excerpt.of(words, MAX_LENGTH))
                 .with("place", home.isEmpty() ? notifications.text(Notice.of("danger-no-home")) : home)
                 .with(NoticeTemplates.LABEL_PREFIX, notifications.text(Notice.of("alarm-unconfirmed")))
-                .with(NoticeTemplates.PLACE, where(words, home, directory))
+                .with(NoticeTemplates.PLACE, where(placeIn(words, resident, directory), home))
                 .with("time", TIME.format(question.at().atZone(clock.getZone())))
                 // Erasing the resident finds the copy of their words by this.
                 .with("sender", resident.id().value())
@@ -97,8 +99,11 @@ class DangerQuestionJob {
     }
 
     /** A template has no room for the words, which may name the place. */
-    private String where(String words, String home, PlaceDirectory directory) {
-        List<Place> named = dialogs.release().placeIn(words, directory).places();
+    private String where(PlaceReading said, String home) {
+        List<Place> named = said.places();
+        if (said.estates().size() > 1 && !named.isEmpty()) {
+            return said.written().text();
+        }
         return named.size() == 1
                 ? named.get(0).fullName()
                 : notifications.text(Notice.of(home.isEmpty() ? "alarm-no-place" : "alarm-at-home")
@@ -106,8 +111,24 @@ class DangerQuestionJob {
     }
 
     private @Nullable PlaceId placeOf(String words, Resident resident, PlaceDirectory directory) {
-        List<Place> named = dialogs.release().placeIn(words, directory).places();
-        return named.size() == 1 ? named.get(0).id() : resident.home();
+        PlaceReading said = placeIn(words, resident, directory);
+        if (said.places().size() == 1) {
+            return said.places().get(0).id();
+        }
+        boolean elsewhere = directory.hasSeveralEstates()
+                && said.named()
+                && said.estates().stream().noneMatch(estate -> directory.contains(estate.id(), resident.home()));
+        return elsewhere ? null : resident.home();
+    }
+
+    private PlaceReading placeIn(String words, Resident writer, PlaceDirectory directory) {
+        return dialogs.release()
+                .placeIn(
+                        words,
+                        directory,
+                        Optional.ofNullable(writer.home())
+                                .flatMap(directory::place)
+                                .orElse(null));
     }
 
     /** Without a place, only somebody who can write to the resident in the inbox can help. */

@@ -67,6 +67,10 @@ class TopicSuggestionJob {
                         .allMatch(ticket -> ticket.place() == null || directory.contains(area.id(), ticket.place())))
                 .findFirst()
                 .orElse(null);
+        // An earlier release has joined reports without a place, which may be from any estates.
+        if (common == null && directory.hasSeveralEstates()) {
+            return Mono.empty();
+        }
         Topic.Draft draft = new Topic.Draft(
                 forum.id(),
                 false,

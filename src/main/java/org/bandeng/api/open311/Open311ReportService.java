@@ -19,6 +19,7 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Position;
 import org.bandeng.dialog.Script;
+import org.bandeng.nlu.place.PlaceReader;
 import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
@@ -129,7 +130,11 @@ public class Open311ReportService {
             return new Location(place, withCoordinates(place.fullName(), point));
         }
         if (!address.isEmpty()) {
-            PlaceReading read = dialogs.release().placeIn(address, directory);
+            Place near = point.map(there -> new PlaceReader(directory).at(there).estates())
+                    .filter(estates -> estates.size() == 1)
+                    .map(estates -> estates.get(0))
+                    .orElse(null);
+            PlaceReading read = dialogs.release().placeIn(address, directory, near);
             return new Location(commonAncestor(read.places(), directory), withCoordinates(address, point));
         }
         Position there = point.orElseThrow(() -> new Open311Exception(

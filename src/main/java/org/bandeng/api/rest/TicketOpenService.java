@@ -1,5 +1,6 @@
 package org.bandeng.api.rest;
 
+import java.util.Objects;
 import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.api.ExternalNumber;
@@ -100,7 +101,9 @@ public class TicketOpenService {
             return new TypedPlace(place.id(), words.startsWith(place.fullName()) ? words : place.fullName() + words);
         }
         Fields.require(!words.isEmpty(), "place", "or \"placeId\" is required");
-        TypedPlace read = TypedPlace.read(words, dialogs.release(), directory);
+        Place named =
+                TypedPlace.estateIn(Objects.toString(request.description(), ""), dialogs.release(), directory, null);
+        TypedPlace read = TypedPlace.read(words, dialogs.release(), directory, named);
         Fields.require(scope.contains(read.id()), "place", "must name one place in the area of the token's account");
         return read;
     }

@@ -56,6 +56,7 @@ class ResidentReportController {
             @RequestPart(name = "text", required = false) @Nullable String text,
             @RequestPart(name = "place", required = false) @Nullable String place,
             @RequestPart(name = "picture", required = false) @Nullable FilePart picture,
+            @RequestPart(name = "asked", required = false) @Nullable String asked,
             Model model) {
         String words = WebComments.normalize(text);
         if (words.isEmpty()) {
@@ -66,13 +67,22 @@ class ResidentReportController {
             return Mono.just(redisplayForm("old", words, where, exchange, model));
         }
         return currentResident(exchange)
-                .flatMap(resident -> reports.isComplete(resident, words, where)
-                        .flatMap(complete -> complete
-                                ? pictures.store(resident.id(), picture)
-                                        .flatMap(kept -> reports.open(resident, words, where, kept.id())
-                                                .map(ticket -> redirectToTicket(ticket, kept.unfit())))
-                                : Mono.just(redisplayForm("nowhere", words, "", exchange, model))))
+                .flatMap(resident -> missing(resident, words, where, asked != null)
+                        .map(said -> redisplayForm(said, words, where, exchange, model))
+                        .switchIfEmpty(Mono.defer(() -> pictures.store(resident.id(), picture)
+                                .flatMap(kept -> reports.open(resident, words, where, kept.id())
+                                        .map(ticket -> redirectToTicket(ticket, kept.unfit()))))))
                 .switchIfEmpty(Mono.fromSupplier(() -> loginOrErrorPage(exchange, model)));
+    }
+
+    /** Returns what the form must ask for; empty if nothing. It asks for the estate only once. */
+    private Mono<String> missing(Resident resident, String words, String where, boolean estateAsked) {
+        return reports.isComplete(resident, words, where)
+                .flatMap(complete -> complete
+                        ? reports.lacksEstate(resident, words, where)
+                                .filter(lacks -> lacks && !estateAsked)
+                                .map(lacks -> "no-estate")
+                        : Mono.just("nowhere"));
     }
 
     private String redirectToTicket(Ticket ticket, boolean withoutPicture) {

@@ -1,17 +1,20 @@
 package org.bandeng.ticket.chat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Clauses;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.Sql;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.danger.HazardWords;
+import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
@@ -84,10 +87,11 @@ public class SiteAlarms {
     }
 
     private TypedPlace placeOf(Ticket job, String words, PlaceDirectory directory) {
-        String named = TypedPlace.suggestion(words, dialogs.release(), directory);
-        return job.placeText().startsWith(named)
-                ? new TypedPlace(job.place(), job.placeText())
-                : TypedPlace.read(named, dialogs.release(), directory);
+        Place site = Optional.ofNullable(job.place()).flatMap(directory::place).orElse(null);
+        PlaceReading said = dialogs.release().placeIn(words, directory, site);
+        return TypedPlace.inReport(said, directory)
+                .filter(named -> !said.places().isEmpty() && !job.placeText().startsWith(named.text()))
+                .orElseGet(() -> new TypedPlace(job.place(), job.placeText()));
     }
 
     /** A form that is sent twice counts once. */

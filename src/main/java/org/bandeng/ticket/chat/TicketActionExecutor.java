@@ -303,7 +303,12 @@ class TicketActionExecutor implements DialogActionExecutor {
     private Mono<Map<String, String>> open(DialogAction.OpenTicket open, MessageContext context) {
         Optional<Place> place = place(open.place(), context)
                 .or(() -> EnquiryRoutes.compoundAsked(
-                        open.category(), open.summary(), context.home(), context.directory()));
+                        open.category(),
+                        open.summary(),
+                        context.reader().estate() == null
+                                ? context.home()
+                                : context.reader().estate(),
+                        context.directory()));
         NewTicket ticket = new NewTicket(
                 context.resident().id(),
                 open.category(),

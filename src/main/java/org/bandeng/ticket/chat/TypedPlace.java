@@ -2,6 +2,7 @@ package org.bandeng.ticket.chat;
 
 import java.text.Normalizer;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.bandeng.community.Place;
@@ -24,26 +25,59 @@ public record TypedPlace(@Nullable PlaceId id, String text) {
     /** Signs that are only another way to write an address. */
     private static final String SPELLING = "号楼栋幢座单元室层房零一二两三四五六七八九十";
 
-    public static TypedPlace read(String typed, DialogRelease release, PlaceDirectory directory) {
+    /** @param near a place in the estate that is meant unless the words say otherwise; null if nothing points to one */
+    public static TypedPlace read(String typed, DialogRelease release, PlaceDirectory directory, @Nullable Place near) {
         return directory.places().stream()
                 .filter(place -> place.fullName().equals(typed))
                 .findFirst()
                 .map(place -> new TypedPlace(place.id(), typed))
-                .orElseGet(() -> of(typed, release.placeIn(typed, directory)));
+                .orElseGet(() -> of(typed, release.placeIn(typed, directory, near), directory));
     }
 
-    /** Returns the one place that a report names, with its room or floor, or else an empty string. */
+    /** Returns the estate that a report names beyond doubt, or else the fallback. */
+    public static @Nullable Place estateIn(
+            String report, DialogRelease release, PlaceDirectory directory, @Nullable Place fallback) {
+        PlaceReading reading = release.placeIn(report, directory, fallback);
+        return reading.namesEstate() && reading.estates().size() == 1
+                ? reading.estates().get(0)
+                : fallback;
+    }
+
+    /** Returns the place that a report names, as words if its estate is unknown; empty if it names none. */
+    static Optional<TypedPlace> inReport(PlaceReading said, PlaceDirectory directory) {
+        if (said.places().size() == 1) {
+            return Optional.of(new TypedPlace(
+                    said.places().get(0).id(), said.nameOf(said.places().get(0))));
+        }
+        return Optional.of(said)
+                .filter(any -> said.named() && directory.hasSeveralEstates())
+                .map(any -> of(said.written().text(), said, directory));
+    }
+
+    /** Returns the one place that a report names, with its room or floor, also if its estate is unknown; else an empty string. */
     public static String suggestion(String report, DialogRelease release, PlaceDirectory directory) {
         PlaceReading reading = release.placeIn(report, directory);
-        return reading.places().size() == 1 ? reading.places().get(0).fullName() + reading.detail() : "";
+        return reading.places().size() == 1
+                ? reading.nameOf(reading.places().get(0))
+                : reading.places().size() > 1 && reading.estates().size() > 1
+                        ? reading.written().text()
+                        : "";
     }
 
-    private static TypedPlace of(String typed, PlaceReading reading) {
+    private static TypedPlace of(String typed, PlaceReading reading, PlaceDirectory directory) {
         List<Place> places = reading.places();
+        if (places.size() != 1 && reading.estates().size() == 1 && directory.hasSeveralEstates()) {
+            Place estate = reading.estates().get(0);
+            return new TypedPlace(
+                    estate.id(),
+                    typed.isEmpty() || typed.startsWith(estate.fullName())
+                            ? (typed.isEmpty() ? estate.fullName() : typed)
+                            : estate.fullName() + "（" + typed + "）");
+        }
         if (places.size() != 1) {
             return new TypedPlace(null, typed);
         }
-        String name = places.get(0).fullName() + reading.detail();
+        String name = reading.nameOf(places.get(0));
         boolean saysMore = NUMBER_OR_SIGN
                 .matcher(Normalizer.normalize(typed, Normalizer.Form.NFKC))
                 .results()

@@ -33,7 +33,13 @@ public class WebRepairs {
     /** Moves the ticket. Returns false if the directory has no such place; the words then go to staff. */
     public Mono<Boolean> relocate(Ticket ticket, String typed) {
         return places.directory()
-                .map(directory -> TypedPlace.read(typed, dialogs.release(), directory))
+                .map(directory -> TypedPlace.read(
+                        typed,
+                        dialogs.release(),
+                        directory,
+                        Optional.ofNullable(ticket.place())
+                                .flatMap(directory::place)
+                                .orElse(null)))
                 .filter(place -> place.id() != null)
                 .flatMap(place -> corrections.locate(ticket.number(), place.id(), place.text()))
                 .map(moved -> true)

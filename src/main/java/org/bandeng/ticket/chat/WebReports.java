@@ -60,6 +60,28 @@ public class WebReports {
                         located ? Mono.just(true) : dangers.alarmIn(words).hasElement());
     }
 
+    /** Returns whether a report that is no emergency could be in several estates. */
+    public Mono<Boolean> lacksEstate(Resident resident, String words, String where) {
+        return places.directory()
+                .filter(directory -> {
+                    Place near = near(resident, words, directory);
+                    return dialogs.release()
+                                            .placeIn(where.isEmpty() ? words : where, directory, near)
+                                            .estates()
+                                            .size()
+                                    > 1
+                            && directory.hasSeveralEstates();
+                })
+                .flatMap(any -> dangers.alarmIn(words).hasElement().map(alarm -> !alarm))
+                .defaultIfEmpty(false);
+    }
+
+    private @Nullable Place near(Resident resident, String words, PlaceDirectory directory) {
+        Place home =
+                Optional.ofNullable(resident.home()).flatMap(directory::place).orElse(null);
+        return TypedPlace.estateIn(words, dialogs.release(), directory, home);
+    }
+
     /**
      * Opens a ticket. A duplicate submission within ten minutes returns the existing one.
      *
@@ -88,18 +110,23 @@ public class WebReports {
 
     /** Opens an emergency for a comment that calls for help. Returns empty for any other comment, or if the ticket is that emergency. */
     public Mono<Ticket> openIfEmergency(Ticket commented, String words, @Nullable Long picture) {
-        DialogRelease release = dialogs.release();
         if (commented.urgent() && commented.status().isOpen()) {
             return Mono.empty();
         }
         return dangers.alarmIn(words)
                 .flatMap(danger -> residents.find(commented.resident()))
                 .zipWith(places.directory())
-                .flatMap(found -> open(
-                        found.getT1(),
-                        words,
-                        release.placeIn(words, found.getT2()).named() ? "" : commented.placeText(),
-                        picture));
+                .flatMap(found -> open(found.getT1(), words, placeOfComment(commented, words, found.getT2()), picture));
+    }
+
+    /** A building in a comment is in its ticket's estate. */
+    private String placeOfComment(Ticket commented, String words, PlaceDirectory directory) {
+        Place near =
+                Optional.ofNullable(commented.place()).flatMap(directory::place).orElse(null);
+        PlaceReading said = dialogs.release().placeIn(words, directory, near);
+        return said.named()
+                ? TypedPlace.inReport(said, directory).map(TypedPlace::text).orElse("")
+                : commented.placeText();
     }
 
     /** Opens an emergency for words on a page that has no ticket. Returns empty if they do not call for help. */
@@ -134,9 +161,11 @@ public class WebReports {
                 .understand(words, directory, home.map(HomeAddress::place).orElse(null), LocalDateTime.now(clock));
         Script script =
                 urgent ? release.scripts().forEvent("emergency").orElseThrow() : mostLikelyScript(release, analysis);
-        TypedPlace place = where.isEmpty()
-                ? placeIn(release.placeIn(words, directory), home)
-                : TypedPlace.read(where, release, directory);
+        Place near = near(resident, words, directory);
+        PlaceReading said = release.placeIn(words, directory, near);
+        TypedPlace place = where.isEmpty() || (isOnlyHome(where, home) && isElsewhere(said, home, directory))
+                ? TypedPlace.inReport(said, directory).orElseGet(() -> atHome(said, home))
+                : TypedPlace.read(where, release, directory, near);
         String placeText = NeighbourComplaint.in(script.name(), words)
                 .filter(complaint -> !urgent)
                 .map(complaint -> complaint.locate(
@@ -154,12 +183,20 @@ public class WebReports {
                 release.cannotWait(words, directory, LocalDate.now(clock)));
     }
 
-    /** Returns the place that the report's text names, or the resident's home if it names none. */
-    private static TypedPlace placeIn(PlaceReading said, Optional<HomeAddress> home) {
-        if (said.places().size() == 1) {
-            Place place = said.places().get(0);
-            return new TypedPlace(place.id(), place.fullName() + said.detail());
-        }
+    /** The form comes with the home filled in, and people leave it there when their text names another estate. */
+    private static boolean isOnlyHome(String where, Optional<HomeAddress> home) {
+        return home.filter(own -> own.name().equals(where)).isPresent();
+    }
+
+    private static boolean isElsewhere(PlaceReading said, Optional<HomeAddress> home, PlaceDirectory directory) {
+        return directory.hasSeveralEstates()
+                && said.namesEstate()
+                && home.filter(own -> !said.estates().contains(directory.compoundOf(own.place())))
+                        .isPresent();
+    }
+
+    /** Returns the resident's home, unless the report's text names a place. */
+    private static TypedPlace atHome(PlaceReading said, Optional<HomeAddress> home) {
         return home.filter(any -> !said.named())
                 .map(own -> new TypedPlace(
                         own.place().id(),

@@ -161,11 +161,14 @@ class DuplicateFinder implements TicketListener {
 
     /**
      * Returns tickets of the same category that are close in place and time. Tickets without a place are compared only with
-     * each other.
+     * each other, and with nothing where they may be in different estates.
      */
     private Flux<Candidate> candidates(UnclusteredTicket ticket, PlaceDirectory directory, PendingIssues pending) {
         Place place =
                 ticket.place() == null ? null : directory.place(ticket.place()).orElse(null);
+        if (place == null && directory.hasSeveralEstates()) {
+            return Flux.empty();
+        }
         boolean spreads = comparison.affectsCompound(
                 ticket.category(), vectors.of(ticket.words()).text());
         SqlParameters parameters = SqlParameters.of(ticket)

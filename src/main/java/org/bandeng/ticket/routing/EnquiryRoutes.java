@@ -68,7 +68,7 @@ public final class EnquiryRoutes {
         return Optional.ofNullable(home)
                 .filter(any -> isForProperty(criteria))
                 .map(directory::compoundOf)
-                .or(() -> assumedPlace(criteria, directory));
+                .or(() -> assumedPlace(criteria, directory).filter(any -> !directory.hasSeveralEstates()));
     }
 
     private static boolean hasOneOffice(PlaceDirectory directory) {

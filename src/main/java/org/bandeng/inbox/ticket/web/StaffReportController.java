@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.web.Uploads;
@@ -12,8 +13,10 @@ import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.history.Attachments;
@@ -23,6 +26,7 @@ import org.bandeng.inbox.RegisterLookup;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.media.MediaService;
 import org.bandeng.media.MediaSource;
+import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
@@ -62,6 +66,7 @@ class StaffReportController {
     private final RegisterLookup register;
     private final FormDangers dangers;
     private final StaffRepository staff;
+    private final ResidentRepository residents;
     private final CorrectionOptions corrections;
     private final PlaceRepository places;
     private final PublishedDialogs dialogs;
@@ -115,7 +120,7 @@ class StaffReportController {
         return checkUrgency(form, model)
                 .flatMap(urgent -> places.directory()
                         .map(directory -> placeOf(form, urgent, directory, model))
-                        .flatMap(where -> open(form, where, urgent, reporter(form), Uploads.chosen(picture))))
+                        .flatMap(where -> open(form, where, urgent, reporter(form), null, Uploads.chosen(picture))))
                 .onErrorResume(
                         ValidationException.class,
                         rejected -> Mono.just(page(form, model.addAttribute("problem", rejected.code()))));
@@ -133,18 +138,26 @@ class StaffReportController {
     /** Returns the typed place. If it fits several compounds, asks for one, unless somebody must go at once. */
     private String placeOf(Form form, boolean urgent, PlaceDirectory directory, Model model) {
         String typed = form.optional("place", MAX_TEXT_LENGTH);
-        List<Place> fitting = dialogs.release().placeIn(typed, directory).places();
+        PlaceReading reading = dialogs.release().placeIn(typed, directory, named(form, directory, null));
+        List<Place> fitting = reading.places().isEmpty() ? reading.estates() : reading.places();
         List<String> compounds = compoundsOf(fitting.stream(), directory);
-        if (compounds.size() < 2 || compounds.stream().anyMatch(typed::contains)) {
+        if (typed.isEmpty() || compounds.size() < 2) {
             return typed;
         }
         if (form.has("compound") || form.has("unsure") || urgent) {
-            return compounds.contains(form.value("compound")) ? form.value("compound") + typed : typed;
+            return compounds.contains(form.value("compound"))
+                    ? form.value("compound")
+                            + (reading.namesEstate() ? reading.written().inside() : typed)
+                    : typed;
         }
         List<String> own =
                 compoundsOf(fitting.stream().filter(place -> form.scope().contains(place.id())), directory);
         model.addAttribute("compounds", own);
         throw new ValidationException(own.isEmpty() ? "elsewhere" : "which-compound", "");
+    }
+
+    private @Nullable Place named(Form form, PlaceDirectory directory, @Nullable Place home) {
+        return TypedPlace.estateIn(form.optional("words", MAX_TEXT_LENGTH), dialogs.release(), directory, home);
     }
 
     private static List<String> compoundsOf(Stream<Place> some, PlaceDirectory directory) {
@@ -154,13 +167,26 @@ class StaffReportController {
     /** Opens a ticket on behalf of a resident who reported the problem to staff. */
     @PostMapping("/inbox/residents/{id}/tickets")
     Mono<String> openFor(@PathVariable long id, Form form, Model model) {
-        return checkUrgency(form, model)
-                .flatMap(urgent -> open(
-                        form, form.optional("place", MAX_TEXT_LENGTH), urgent, Mono.just(new ResidentId(id)), null));
+        return checkUrgency(form, model).flatMap(urgent -> residents
+                .find(new ResidentId(id))
+                .map(resident -> Optional.ofNullable(resident.home()))
+                .defaultIfEmpty(Optional.empty())
+                .flatMap(home -> open(
+                        form,
+                        form.optional("place", MAX_TEXT_LENGTH),
+                        urgent,
+                        Mono.just(new ResidentId(id)),
+                        home.orElse(null),
+                        null)));
     }
 
     private Mono<String> open(
-            Form form, String typedPlace, boolean urgent, Mono<ResidentId> reporter, @Nullable FilePart picture) {
+            Form form,
+            String typedPlace,
+            boolean urgent,
+            Mono<ResidentId> reporter,
+            @Nullable PlaceId home,
+            @Nullable FilePart picture) {
         String words = Mentions.requireNone(form.optional("words", MAX_TEXT_LENGTH));
         String where = Mentions.requireNone(typedPlace);
         ValidationException.require(form.has("category") && !words.isEmpty() && !where.isEmpty(), "incomplete", "");
@@ -168,7 +194,11 @@ class StaffReportController {
         String title = corrections.titleOf(category);
         return places.directory()
                 .flatMap(directory -> {
-                    TypedPlace place = TypedPlace.read(where, dialogs.release(), directory);
+                    Place near = named(
+                            form,
+                            directory,
+                            Optional.ofNullable(home).flatMap(directory::place).orElse(null));
+                    TypedPlace place = TypedPlace.read(where, dialogs.release(), directory, near);
                     ValidationException.require(form.scope().contains(place.id()), "elsewhere", "");
                     boolean today = dialogs.release().cannotWait(words, directory, LocalDate.now(clock));
                     return reporter.map(id ->

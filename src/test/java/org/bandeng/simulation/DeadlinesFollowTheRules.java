@@ -109,10 +109,10 @@ final class DeadlinesFollowTheRules implements Invariant {
         }
         // Time may pass in the same step after a ticket is opened.
         if (outcome.had(ticket, "open")) {
-            possible.add(end(ticket.opened(), limitMinutes(ticket), ticket, counts));
+            possible.add(end(ticket.opened(), limitMinutes(ticket, ticket.level()), ticket, counts));
         }
         if (outcome.had(ticket, RESTARTS)) {
-            possible.add(end(now, limitMinutes(ticket), ticket, counts));
+            possible.add(end(now, limitMinutes(ticket, levelOfLimit(ticket, outcome)), ticket, counts));
         }
         // A limit that has passed behind a visit would escalate the ticket at once, so some time is left to agree on
         // another.
@@ -128,12 +128,21 @@ final class DeadlinesFollowTheRules implements Invariant {
         return possible;
     }
 
+    /** A repair that returns to its repairer keeps their limit, although the community oversees it. */
+    private static String levelOfLimit(TicketState ticket, Outcome outcome) {
+        TicketState former = outcome.former(ticket);
+        boolean returned = outcome.had(ticket, "reopen")
+                && former.level().equals("compound")
+                && ticket.assigneeId() == former.assigneeId();
+        return returned ? former.level() : ticket.level();
+    }
+
     private static Predicate<LocalDateTime> countedTime(TicketState ticket, Town town) {
         return time -> ticket.urgent() || (ticket.today() ? town.isStaffed(ticket, time) : OfficeHours.isOpen(time));
     }
 
-    private static int limitMinutes(TicketState ticket) {
-        int usual = ticket.category().equals("policy-question") ? WORKING_DAY_MINUTES : HOURS.get(ticket.level()) * 60;
+    private static int limitMinutes(TicketState ticket, String level) {
+        int usual = ticket.category().equals("policy-question") ? WORKING_DAY_MINUTES : HOURS.get(level) * 60;
         int today = ticket.category().equals("parking") ? BLOCKED_CAR_MINUTES : TODAY_HOURS * 60;
         return ticket.urgent() ? URGENT_HOURS * 60 : ticket.today() ? today : usual;
     }

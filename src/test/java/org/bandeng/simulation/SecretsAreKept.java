@@ -20,6 +20,7 @@ final class SecretsAreKept implements Invariant {
     private static final Pattern PHONE = Pattern.compile("13800000[0-9]{3}|" + OfficeSteps.CALLER_PHONE);
 
     private final Set<Long> erasedTickets = new HashSet<>();
+    private final Set<String> candidates = new HashSet<>();
     private final Map<Long, Set<Person>> everAssigned = new HashMap<>();
 
     @Override
@@ -62,8 +63,20 @@ final class SecretsAreKept implements Invariant {
                 && ticket != null
                 && !message.notice().isEmpty()
                 && message.residentId() != ticket.reporterId()
-                && !everAssigned.get(ticket.id()).contains(to);
+                && !everAssigned.get(ticket.id()).contains(to)
+                && !isOutlineForCandidate(message, all, ticket);
         return stranger ? Optional.of("a steward is told of somebody else's ticket") : Optional.empty();
+    }
+
+    /** The duty of a possible estate is called to an alarm that has none, and hears how it ends. They read no room and no words. */
+    private boolean isOutlineForCandidate(SentMessage message, String all, TicketState ticket) {
+        String call = ticket.id() + " " + message.to();
+        if (ticket.urgent() && ticket.stairwell().isEmpty() && message.text().contains("可能在您负责的小区")) {
+            candidates.add(call);
+        }
+        return candidates.contains(call)
+                && !all.contains("止不住")
+                && RESIDENTS.stream().noneMatch(each -> identifies(all, each));
     }
 
     private static Optional<String> leakToResident(

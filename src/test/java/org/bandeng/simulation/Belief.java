@@ -64,7 +64,7 @@ final class Belief {
 
     /** Compares the place. Like the other comparisons it then corrects the belief, so that a fault is reported once. */
     void comparePlace(String actual, BiConsumer<String, String> differs) {
-        if (!actual.equals(place)) {
+        if (!actual.equals(Objects.toString(place, ""))) {
             differs.accept("place", describe(place, actual));
             place = actual;
         }

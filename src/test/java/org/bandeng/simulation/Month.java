@@ -33,6 +33,7 @@ final class Month {
             new MessagesAreAnswered(),
             new OnlyStaffEndAWait(),
             new SilenceLosesNoReport(),
+            new EstatesHaveEvidence(),
             new SecretsAreKept(),
             new StatisticsAddUp());
     private final Map<Long, String> labels = new LinkedHashMap<>();

@@ -154,7 +154,8 @@ final class OfficeSteps {
                         "phone=" + CALLER_PHONE,
                         "category=facilities",
                         "words=单元门关不上",
-                        "place=" + move.stairwell());
+                        "place=" + move.stairwell(),
+                        "compound=幸福里");
     }
 
     private static boolean reportsByApi(Move move) throws Exception {
@@ -167,7 +168,7 @@ final class OfficeSteps {
                                 "category",
                                 "facilities",
                                 "place",
-                                move.stairwell(),
+                                "幸福里" + move.stairwell(),
                                 "reporter",
                                 Map.of("name", "吴奶奶", "phone", CALLER_PHONE)));
     }

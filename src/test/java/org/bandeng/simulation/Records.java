@@ -137,7 +137,10 @@ final class Records {
     }
 
     long placeId(String building) {
-        return database.queryForObject("select id from place where name = ?", Long.class, building);
+        return database.queryForObject(
+                "select p.id from place p join place estate on estate.id = p.parent_id where p.name = ? and estate.name = '幸福里'",
+                Long.class,
+                building);
     }
 
     /** Returns the outages that have not ended, the oldest first. */

@@ -31,6 +31,10 @@ final class ResidentSteps {
                 report("report-today", 2).does(move -> reports(move, stairwell(move) + "门口消防通道被车堵住了")),
                 report("report-emergency", 2).does(move -> reports(move, flat(move) + "水管爆了，水止不住")),
                 report("report-dispute", 2).does(move -> reports(move, stairwell(move) + "楼上302每天半夜吵")),
+                report("report-elsewhere", 2).does(move -> reports(move, "金水湾" + stairwell(move) + "楼道灯坏了")),
+                report("wait-after-bare-building", 2)
+                        .does(move -> answered(move.says("7号楼1单元门口垃圾没人收"))
+                                && move.town().passes(Duration.ofMinutes(31))),
                 report("wait-after-vague-report", 4)
                         .does(move ->
                                 reports(move, WITHOUT_PLACE) && move.town().passes(Duration.ofMinutes(31))),
@@ -43,7 +47,7 @@ final class ResidentSteps {
                                 move.says(move.ticket().stairwell() + "楼道灯不亮了").contains("已经报过")
                                         && answered(move.says("是"))),
                 StepKind.of("state-home", 4).by(RESIDENTS).does(move -> {
-                    String answer = move.says("我住" + flat(move));
+                    String answer = move.says("我住幸福里" + flat(move));
                     // A job tells a newcomer of the outages within seconds.
                     move.town().passes(Duration.ZERO);
                     return answer.contains("记下了");
@@ -76,6 +80,9 @@ final class ResidentSteps {
                 own("correct-place", 4, TicketState::isOpen, "relocate")
                         .with(Move.STAIRWELLS)
                         .does(move -> writes(move, "地址说错了，是" + move.stairwell())),
+                own("correct-estate", 2, TicketState::isOpen, "relocate")
+                        .with("幸福里", "金水湾")
+                        .does(move -> writes(move, "说错了，是" + move.value())),
                 own("urge", 2, TicketState::isOpen, "urge").does(move -> writes(move, "怎么还没人来，催一下")),
                 own("ask-progress", 2, TicketState::isOpen, "").does(move -> answered(move.says("查进度"))),
                 own("withdraw", 3, TicketState::isOpen, "withdraw")
@@ -152,7 +159,9 @@ final class ResidentSteps {
     }
 
     private static boolean reports(Move move, String words) {
-        String answer = move.says(words);
+        String first = move.says(words);
+        boolean tells = first.contains("是哪个小区？") && !words.equals(WITHOUT_PLACE);
+        String answer = tells ? move.says("幸福里") : first;
         return answered(answer.contains("已经报过") ? move.says("不是") : answer);
     }
 

@@ -34,9 +34,9 @@ record Shift(Person person, String title, int rank, boolean daily, int from, int
 
     /** Returns the shifts of those whose job a ticket is. A repairer stands in for the 红管家, but she repairs nothing. */
     static Stream<Shift> fitting(TicketState ticket) {
-        // Every shift is for a compound, so a ticket without a place is left to the office.
+        // Every shift is for 幸福里, so any other ticket is left to the office.
         return ALL.stream()
-                .filter(shift -> !ticket.stairwell().isEmpty())
+                .filter(shift -> ticket.stairwell().startsWith("幸福里"))
                 .filter(shift -> shift.title.equals("物业维修") || (ticket.isDispute() && !ticket.urgent()));
     }
 

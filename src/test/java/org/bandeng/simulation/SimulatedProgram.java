@@ -21,6 +21,7 @@ import org.bandeng.data.DueJob;
 import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.support.DatabaseSnapshot;
 import org.bandeng.support.PreparedData;
+import org.bandeng.support.SeveralEstates;
 import org.bandeng.support.ShippedDialogs;
 import org.bandeng.support.Staff;
 import org.bandeng.support.TestEnvironment;
@@ -115,9 +116,20 @@ final class SimulatedProgram implements AutoCloseable {
         connection = new SingleConnectionDataSource(program.openDatabase(), true);
         database = new JdbcTemplate(connection);
         database.execute("set jit = off");
+        addEstates();
         hireStaff();
         entryPoints = new EntryPoints(program, staffIds.get(Person.VIEWER));
         firstMorning = new DatabaseSnapshot(program);
+    }
+
+    /** They have the building numbers of 幸福里, and come before and after it in the order of names. */
+    private void addEstates() {
+        String rows = SeveralEstates.HEADER
+                + SeveralEstates.estate("安居苑", "", SeveralEstates.numbered(12, "号楼"))
+                + SeveralEstates.estate("金水湾", "", SeveralEstates.numbered(12, "号楼"));
+        program.bean(DirectoryImportService.class)
+                .importFiles(List.of(new DirectoryImportService.NamedFile("estates.csv", rows)))
+                .block();
     }
 
     private void hireStaff() {

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 record Wording(String text, LocalDateTime now) {
 
     private static final Pattern PLACE =
-            Pattern.compile("幸福里(?:[0-9]+号楼(?:[0-9]单元)?(?:[0-9]{3})?|(?![0-9\\p{IsHan}]))");
+            Pattern.compile("(?<!说错了，是)(?:幸福里|安居苑|金水湾)(?:[0-9]+号楼(?:[0-9]单元)?(?:[0-9]{3})?|(?![0-9\\p{IsHan}]))"
+                    + "|(?m)(?:^|(?<=[，了是]))[0-9]+号楼[0-9]单元(?:[0-9]{3})?(?=，记到|，由|[。）]|$)");
     private static final Pattern TIME_LIMIT =
             Pattern.compile("(昨天|今天|明天|后天|([0-9]+)月([0-9]+)日)([0-9]+):([0-9]{2})(接单|接着办|办好)?");
     private static final Pattern SPOKEN_LIMIT =
@@ -45,7 +46,10 @@ record Wording(String text, LocalDateTime now) {
     }
 
     List<String> places() {
-        return PLACE.matcher(text).results().map(MatchResult::group).toList();
+        return PLACE.matcher(text.replaceAll("是哪个小区：[^？]*", ""))
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 
     List<TimeLimit> timeLimits() {

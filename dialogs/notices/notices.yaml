@@ -77,6 +77,10 @@ work-estate-possible: |-
   有急事，编号 {ticket.number}，还不知道在哪个小区，可能在您负责的小区。
   {ticket.place}
   请先去看一下。查到了，请马上告诉派单员。
+work-estate-own: |-
+  有急事，编号 {ticket.number}，查清了是在您负责的小区。
+  {ticket.place}
+  {staff.name}已经接单。您离得近，请也去看一下。
 work-estate-other: 编号 {ticket.number} 的急事不在您负责的小区，您不用去了。
 work-details: |-
   您接的编号 {ticket.number}（{ticket.title}）
@@ -186,6 +190,7 @@ label-work-alerted: 有急事：
 label-work-estate-unknown: 小区还不明：
 label-work-estate-presumed: 小区待核对：
 label-work-estate-possible: 可能在您处：
+label-work-estate-own: 在您的小区：
 label-work-estate-other: 在别处，不用去：
 label-work-relocated: 地点改了：
 label-work-deadline-changed: 时限改了：

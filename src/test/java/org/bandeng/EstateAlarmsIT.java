@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.Test;
 
 /** An alarm never waits for its estate, and never goes to one by a guess alone. */
@@ -27,6 +29,8 @@ class EstateAlarmsIT extends EstateStories {
                 金水湾着火了 | 金水湾 | 楼号
                 朝阳小区A区A5栋着火了 | 朝阳小区A区A5栋 | 朝阳小区A区A5栋
                 车棚着火了 | ?车棚 | 是哪个小区
+                我住石油北苑6号楼1单元301 / 5号楼着火了 / 对，我们跑到对面紫薇花园小区了 | 石油北苑5号楼 | 119
+                我住石油北苑6号楼1单元301 / 5号楼着火了 / 不对，还有人晕倒了 | 石油北苑5号楼 | 120
                 A5着火了 | 朝阳小区A区A5栋 | 朝阳小区A区A5栋
                 B2着火了 / 朝阳 / B区 | 朝阳小区B区B2栋 | 朝阳小区B区B2栋
                 金水湾对面那个小区着火了 5号楼 | ?5号楼 | 是哪个小区
@@ -103,6 +107,34 @@ class EstateAlarmsIT extends EstateStories {
         hears(otherGuard, "您不用去了");
         assertThat(written(guardWithoutBuilding)).isEmpty();
         assertThat(written(rightGuard)).noneMatch(text -> text.contains("不用去"));
+    }
+
+    @Test
+    void theEstatesDutyHearsAlsoAfterAnAcceptance() throws Exception {
+        TestResident guard = linked("北保安");
+        TestResident resident = TestResident.of(program);
+        TicketNumber number = TestResident.numberIn(resident.says("6号楼着火了 好大的烟"));
+        sends("/inbox/tickets/" + number, "/accept");
+
+        resident.says("石油北苑");
+
+        hears(guard, "石油北苑6号楼");
+    }
+
+    @Test
+    void anAcceptedAlarmReachesAnotherEstateOfTheSameCompany() {
+        program.rows("update place set office = '石油北苑物业' where name = '金水湾'");
+        program.bean(PlaceRepository.class).invalidateCache();
+        TestResident homeGuard = linked("北保安");
+        TestResident rightGuard = linked("金保安");
+        TestResident resident = livingAt("石油北苑6号楼1单元301");
+        resident.says("5号楼着火了");
+        hears(homeGuard, "石油北苑5号楼");
+        homeGuard.says("接单");
+
+        resident.says("不是，是金水湾");
+
+        assertThat(hears(rightGuard, "在您负责的小区")).contains("金水湾5栋", "北保安已经接单");
     }
 
     @Test

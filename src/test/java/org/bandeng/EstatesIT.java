@@ -181,6 +181,22 @@ class EstatesIT extends EstateStories {
     }
 
     @Test
+    void aPageLeavesTheHomeOnlyForAnEstateThatTheReportIsAbout() throws Exception {
+        TestResident resident = livingAt("御景湾3栋1单元301");
+        Clerk phone = phoneOf(resident);
+        for (String text : List.of("我家着火了，孩子先送到金水湾了", "金水湾5栋的楼道灯坏了")) {
+            phone.upload(
+                    shown(phone, "/r/report"),
+                    "/r/report",
+                    "picture",
+                    Map.of("text", text, "place", "御景湾3栋1单元301"),
+                    Map.of());
+        }
+
+        assertThat(placesOf(resident)).containsExactly("金水湾5栋", "御景湾3栋1单元301");
+    }
+
+    @Test
     void reportsWithoutAnEstateAreNotOneProblem() {
         for (int i = 0; i < 3; i++) {
             TestResident resident = TestResident.of(program);

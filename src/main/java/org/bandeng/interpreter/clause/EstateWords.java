@@ -66,19 +66,27 @@ public record EstateWords(Clause said) {
 
     /**
      * Returns the words that remain of an alarm's place if the message denies its estate. A no counts unless it goes on to name the right
-     * place, or to deny the danger instead.
+     * place, or to say that the danger is another or none.
      */
     public Optional<String> placeAfterDenial(KnownTicket alarm) {
         PlaceReading named = read(said.text());
-        if (named.isOutside()) {
-            return Optional.of(named.written().text());
-        }
+
         boolean negatesName = Denials.in(said.text()).stream()
                 .map(reader()::estateNamedIn)
                 .anyMatch(estate -> estate != null && reader().directory().contains(estate.id(), alarm.placeId()));
         boolean beginsWithNo = Clauses.of(said.text()).stream().limit(1).anyMatch(first -> said.read(first)
                         .isListed(NO))
-                && !AlarmDenial.saysSafe(said.text(), said.message().analyses());
+                && !AlarmDenial.saysSafe(said.text(), said.message().analyses())
+                && said.text().chars().noneMatch(Character::isDigit)
+                && alarm.triage()
+                        .hazards()
+                        .containsAll(said.message().after(alarm.triage()).hazards());
+        if (named.isOutside()) {
+            boolean meant = beginsWithNo
+                    || !named.written().inside().isEmpty()
+                    || said.text().equals(named.written().estate());
+            return Optional.of(named.written().text()).filter(any -> meant);
+        }
         // Only the writer's own words remain, because the flat of their home is in no other estate.
         return Optional.of(read(alarm.words()).written().inside())
                 .filter(any -> said.isListed(NO) || ((negatesName || beginsWithNo) && !named.named()));

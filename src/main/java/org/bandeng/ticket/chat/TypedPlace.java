@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -38,9 +39,23 @@ public record TypedPlace(@Nullable PlaceId id, String text) {
     public static @Nullable Place estateIn(
             String report, DialogRelease release, PlaceDirectory directory, @Nullable Place fallback) {
         PlaceReading reading = release.placeIn(report, directory, fallback);
-        return reading.namesEstate() && reading.estates().size() == 1
+        return isAboutNamedEstate(report, release, directory)
+                        && reading.estates().size() == 1
                 ? reading.estates().get(0)
                 : fallback;
+    }
+
+    /** A later clause may name an estate only in passing, unless it has a building or a spot: 孩子先送到金水湾了. */
+    static boolean isAboutNamedEstate(String report, DialogRelease release, PlaceDirectory directory) {
+        List<PlaceReading> clauses = directory.hasSeveralEstates()
+                ? Clauses.of(report).stream()
+                        .map(clause -> release.placeIn(clause, directory))
+                        .toList()
+                : List.of();
+        return clauses.stream().limit(1).anyMatch(PlaceReading::namesEstate)
+                || clauses.stream()
+                        .anyMatch(clause -> clause.namesEstate()
+                                && !clause.written().inside().isEmpty());
     }
 
     /** Returns the place that a report names, as words if its estate is unknown; empty if it names none. */

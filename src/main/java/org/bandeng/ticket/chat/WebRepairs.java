@@ -33,6 +33,8 @@ public class WebRepairs {
     /** Moves the ticket. Returns false if the directory has no such place; the words then go to staff. */
     public Mono<Boolean> relocate(Ticket ticket, String typed) {
         return places.directory()
+                .filter(directory -> !directory.hasSeveralEstates()
+                        || !dialogs.release().placeIn(typed, directory).places().isEmpty())
                 .map(directory -> TypedPlace.read(
                         typed,
                         dialogs.release(),

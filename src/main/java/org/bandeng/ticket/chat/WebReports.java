@@ -163,7 +163,10 @@ public class WebReports {
                 urgent ? release.scripts().forEvent("emergency").orElseThrow() : mostLikelyScript(release, analysis);
         Place near = near(resident, words, directory);
         PlaceReading said = release.placeIn(words, directory, near);
-        TypedPlace place = where.isEmpty() || (isOnlyHome(where, home) && isElsewhere(said, home, directory))
+        TypedPlace place = where.isEmpty()
+                        || (isOnlyHome(where, home)
+                                && isElsewhere(said, home, directory)
+                                && TypedPlace.isAboutNamedEstate(words, release, directory))
                 ? TypedPlace.inReport(said, directory).orElseGet(() -> atHome(said, home))
                 : TypedPlace.read(where, release, directory, near);
         String placeText = NeighbourComplaint.in(script.name(), words)

@@ -79,6 +79,7 @@ class AssigneeNotifications {
                 .then(notifyAlerted(change))
                 .then(notifyOffice(change))
                 .then(estates.alert(change))
+                .then(estates.alertOwnEstate(change))
                 .then(
                         new VisitChange(change).isOneSidedMove()
                                 ? notifyDispatchers("work-postponed", event)

@@ -87,6 +87,24 @@ class EstateAlerts {
                 });
     }
 
+    /** Whoever has accepted an alarm may keep it when its estate becomes known, but that estate's duty is nearer. */
+    Mono<Void> alertOwnEstate(TicketChange change) {
+        Ticket alarm = change.after();
+        return policyIf(alarm.urgent() && change.rule() == ChangeRule.RELOCATED && !alarm.allows(TicketAction.ACCEPT))
+                .filter(policy -> changesEstate(change, policy))
+                .flatMapIterable(policy -> new AlarmDuty(policy, alarm).atItsPlace())
+                .filter(id -> !id.equals(alarm.assignee()))
+                .concatMap(staff::find)
+                .concatMap(member ->
+                        pushes.sendAboutEstate(member, AssigneePushes.ALERTED, "work-estate-own", change.event()))
+                .then();
+    }
+
+    private static boolean changesEstate(TicketChange change, AssignmentPolicy policy) {
+        return !Objects.equals(
+                new AlarmDuty(policy, change.before()).estate(), new AlarmDuty(policy, change.after()).estate());
+    }
+
     /** Tells those who were called to another estate, or in case it was theirs, that they need not go. Returns their ids. */
     Mono<List<StaffId>> release(TicketChange change) {
         Ticket alarm = change.after();
@@ -94,8 +112,7 @@ class EstateAlerts {
                         && alarm.place() != null
                         && change.rule() == ChangeRule.RELOCATED
                         && (change.before().allows(TicketAction.ACCEPT) || change.changesAssignee()))
-                .filter(policy -> !Objects.equals(
-                        new AlarmDuty(policy, change.before()).estate(), new AlarmDuty(policy, alarm).estate()))
+                .filter(policy -> changesEstate(change, policy))
                 .flatMapMany(policy -> called(alarm)
                         .filter(member -> !member.id().equals(alarm.assignee())
                                 && !new AlarmDuty(policy, alarm).isInAreaOf(member)))

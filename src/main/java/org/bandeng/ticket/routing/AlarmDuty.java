@@ -48,6 +48,11 @@ public record AlarmDuty(AssignmentPolicy policy, Ticket alarm) {
                 .toList();
     }
 
+    /** Returns who would get the alarm if it were reported now; nobody if it has no place. */
+    public List<StaffId> atItsPlace() {
+        return at(place().stream().toList());
+    }
+
     /** Returns the alarm's estate; null if it has none. */
     public @Nullable Place estate() {
         return place().map(policy.directory()::compoundOf).orElse(null);

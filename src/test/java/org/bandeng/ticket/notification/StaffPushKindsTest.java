@@ -23,7 +23,7 @@ class StaffPushKindsTest {
     };
 
     private static final String[] ABOUT_AN_ESTATE = {
-        "work-estate-unknown", "work-estate-presumed", "work-estate-possible", "work-estate-other"
+        "work-estate-unknown", "work-estate-presumed", "work-estate-possible", "work-estate-own", "work-estate-other"
     };
 
     /** A new kind of push needs a case in StaffPushesIT, JobTalkIT, NewsForStaffIT, BlockedCarIT, LeaveIT, WaitsIT, DangerQuestionIT, EstateAlarmsIT or DeliveredKnowledgeIT. */

@@ -176,7 +176,8 @@ class StaffReportController {
                         form.optional("place", MAX_TEXT_LENGTH),
                         urgent,
                         Mono.just(new ResidentId(id)),
-                        home.orElse(null),
+                        // Nobody would ask an alarm's writer whether their home's estate is right.
+                        urgent ? null : home.orElse(null),
                         null)));
     }
 

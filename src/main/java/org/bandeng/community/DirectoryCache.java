@@ -100,7 +100,8 @@ public class DirectoryCache {
         return Mono.defer(this::settleChanges)
                 .then(sql.queryFirst(Versions.class, """
                         select (select concat(sum(hashtext(xmin::text))) from
-                                (select xmin from place union all select xmin from grid) written) as places,
+                                (select xmin from place union all select xmin from grid
+                                 union all select xmin from organisation) written) as places,
                             (select concat(sum(hashtext(version))) from (
                                 select concat(s.id, ' ', s.xmin, (select followed from resident where id = s.resident_id)) as version
                                 from staff s

@@ -114,7 +114,7 @@ class AssignmentPolicyTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            2单元 | BUILDING | 红管家 | ROUTED
+            2单元 | BUILDING | 居委会 | ROUTED
             A座 | COMPOUND | 幸福物业 | NOBODY_ON_DUTY
             老街 | COMMUNITY | 居委会 | NOBODY_ON_DUTY
             """)

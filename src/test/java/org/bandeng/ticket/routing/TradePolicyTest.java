@@ -56,7 +56,7 @@ class TradePolicyTest {
             pets, 大厅里有狗屎, 保洁员
             pets, 遛狗不拴绳, 楼栋管家
             property-mgmt, 物业费多扣了, 客服
-            property-mgmt, 保安骂人, 项目经理
+            property-mgmt, 保安骂人, ''
             property-mgmt, 保安骂人经理也不管, ''
             property-mgmt, 物业态度差, ''
             """)

@@ -42,15 +42,6 @@ public record QuestionReader(Situation situation, Clause said) {
     private static final Map<String, Topic> BY_KIND =
             Stream.of(Topic.values()).filter(Topic::isScripted).collect(Collectors.toMap(Topic::code, topic -> topic));
 
-    private static final TurnSituation AFTER_REPORT = new TurnSituation(
-            null,
-            false,
-            false,
-            null,
-            null,
-            List.of(new TurnSituation.Ticket("1", "other", null, null, "2m", null, null, false, 0, null)),
-            null);
-
     /** Returns the message's questions in order. */
     public List<AskedQuestion> read() {
         List<AskedQuestion> questions = clauses(said)
@@ -177,7 +168,7 @@ public record QuestionReader(Situation situation, Clause said) {
     }
 
     private boolean isReproach() {
-        return said.readAlone(AFTER_REPORT).stream()
+        return said.readAlone(TurnSituation.AFTER_REPORT).stream()
                         .filter(reading -> reading.labels().stream()
                                 .allMatch(label -> label.verb() == Verb.COMPLAIN || label.verb() == Verb.NOT_FIXED))
                         .mapToDouble(Labeller.Reading::probability)
@@ -204,7 +195,7 @@ public record QuestionReader(Situation situation, Clause said) {
     }
 
     private static Map<Topic, Double> learnedTopics(Clause words) {
-        return words.readAlone(AFTER_REPORT).stream()
+        return words.readAlone(TurnSituation.AFTER_REPORT).stream()
                 .flatMap(reading -> reading.labels().stream()
                         .flatMap(label -> topicOf(label).stream())
                         .limit(1)

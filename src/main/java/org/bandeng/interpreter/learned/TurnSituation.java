@@ -47,6 +47,16 @@ public record TurnSituation(
         @Nullable List<Ticket> tickets,
         @Nullable Emergency emergency) {
 
+    /** Two minutes after a report of no particular kind. */
+    public static final TurnSituation AFTER_REPORT = new TurnSituation(
+            null,
+            false,
+            false,
+            null,
+            null,
+            List.of(new Ticket("1", "other", null, null, "2m", null, null, false, 0, null)),
+            null);
+
     /** The situation of a first message. */
     public static final TurnSituation NONE = new TurnSituation(null, false, false, null, null, null, null);
 

@@ -65,7 +65,7 @@ record CompanyComplaint(Turn turn, Situation situation, Clause said, Decision de
     }
 
     /** A threat is a part of the report: 再不修我就投诉物业. */
-    private static boolean complains(Clause words, Script company) {
+    static boolean complains(Clause words, Script company) {
         return words.has(Cue.COMPLAINT)
                 && !words.has(Cue.OTHERWISE)
                 && words.affirmed().parts().stream()

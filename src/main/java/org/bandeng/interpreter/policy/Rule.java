@@ -30,11 +30,13 @@ public enum Rule implements Coded {
     OTHER_PROBLEM(Scope.LEARNED_MATTER, CorrectedProblems::new, CorrectedProblems::apply),
     REPORT_PARTS(Scope.LEARNED_MATTER, ReportParts::new, ReportParts::apply),
     COMPANY_COMPLAINT(Scope.GUESSED_MATTER, CompanyComplaint::new, CompanyComplaint::apply),
+
     MAYBE_TODAY(Scope.LEARNED, turn -> deciding(turn, new ReadingRules(turn).forToday())),
     REPEATED_REPORT(Scope.MATTER, RepeatedReports::new, RepeatedReports::apply),
     POLITE_WORDS(Scope.LEARNED_MATTER, ToneRules::new, ToneRules::politeness),
     ALL_TICKETS(Scope.MATTER, SeveralTickets::new, SeveralTickets::forAll),
     ANGER(Scope.GUESSED_MATTER, ToneRules::new, ToneRules::anger),
+    ACCUSATION(Scope.GUESSED_MATTER, AccusationRule::new, AccusationRule::keptWhole),
     ERASURE(Scope.WORDS, WordingRules::new, WordingRules::erasure),
     UNKNOWN_JOB(Scope.GUESS, WordingRules::new, WordingRules::unknownJob),
     AFTER_ANSWER(Scope.LEARNED_MATTER, WordingRules::new, WordingRules::afterAnswer),
@@ -67,6 +69,7 @@ public enum Rule implements Coded {
             turn -> turn.withDecision(turn.as(UnsureWords::new).apply())),
     COMMENT_KIND(
             Scope.GUESS, turn -> turn.withDecision(turn.as(CommentKindRule::new).apply())),
+    ACCUSATION_APART(Scope.GUESSED_MATTER, turn -> turn.as(AccusationRule::new).keptApart()),
     MOVE_AWAY(Scope.GUESS, turn -> turn.as(MoveAwayRule::new).apply()),
     REMARK(Scope.WORDS, RemarkRule::new, RemarkRule::apply),
     DECLINED_SURVEY(Scope.ALL, DeclinedSurvey::new, DeclinedSurvey::apply),

@@ -12,6 +12,8 @@ deadline-changed: 编号 {ticket.number}（{ticket.title}）的时限改了，�
 waiting-resident: 编号 {ticket.number}（{ticket.title}）在等您：{note}。您回一句，我们马上接着办。
 waiting-parts: 编号 {ticket.number}（{ticket.title}）在等配件：{note}。最晚{due}接着办。
 waiting-office: 编号 {ticket.number}（{ticket.title}）在等别的单位：{note}。最晚{due}接着办。
+# 社区把对物业的意见转交出去时，告诉居民的话。{name} 是物业公司。
+complaint-handed-over: 已经请{name}处理，没有告诉他们是谁反映的。有了结果，我们答复您。
 escalated: 编号 {ticket.number}（{ticket.title}）没有按时办，已上报{ticket.office}，最晚{due}接单。让您久等了。
 still-unaccepted: 编号 {ticket.number}（{ticket.title}）到现在还没有人接单，让您久等了。我们还在催{ticket.office}，有人接了告诉您。
 still-unresolved: 编号 {ticket.number}（{ticket.title}）过了时限还没有办好，让您久等了。我们还在催{ticket.office}，有进展就告诉您。
@@ -118,6 +120,7 @@ work-returned: |-
 work-taken: 编号 {ticket.number}（{ticket.title}，{ticket.place}）已转给{ticket.office}，您不用办了。
 work-taken-urgent: 编号 {ticket.number}（{ticket.title}，{ticket.place}）{staff.name}已经接单，您不用办了。
 work-passed-on: 编号 {ticket.number}（{ticket.title}，{ticket.place}）不在您手上了，转给了{ticket.office}，正在等人接单。
+work-gone-up: 编号 {ticket.number}（{ticket.title}，{ticket.place}）已经从物业上报到{ticket.office}，请您过问一下。
 work-passed-on-urgent: 编号 {ticket.number}（{ticket.title}，{ticket.place}）还没有人接，正在叫{ticket.office}的人。您能去或者已经在办，请马上告诉派单员。
 work-relocated: 地点改了：编号 {ticket.number}（{ticket.title}）现在是{ticket.place}{text}。下一步最晚{due}。
 work-place-renamed: 编号 {ticket.number}（{ticket.title}）的地点现在写作{ticket.place}，还是原来那个地方。
@@ -192,6 +195,7 @@ label-work-estate-presumed: 小区待核对：
 label-work-estate-possible: 可能在您处：
 label-work-estate-own: 在您的小区：
 label-work-estate-other: 在别处，不用去：
+label-work-gone-up: 已上报：
 label-work-relocated: 地点改了：
 label-work-deadline-changed: 时限改了：
 label-work-postponed: 上门改期了：

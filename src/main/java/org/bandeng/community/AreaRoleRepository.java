@@ -33,12 +33,16 @@ public class AreaRoleRepository {
             DirectoryCache cache,
             Workload workload,
             ScopeRepository scopes,
-            LeaveRepository leaves) {
+            LeaveRepository leaves,
+            OrganisationRepository organisations) {
         this.sql = sql;
         this.contacts = contacts;
         this.cache = cache;
-        this.current = cache.cached(Part.STAFF, () -> load().flatMap(posts -> scopesOf(posts, scopes)
-                .flatMap(seen -> leaves.all().map(away -> new RoleAssignments(posts, workload, seen, away)))));
+        this.current = cache.cached(Part.STAFF, () -> load().flatMap(
+                        posts -> scopesOf(posts, scopes).flatMap(seen -> leaves.all()
+                                .zipWhen(
+                                        any -> organisations.current(),
+                                        (away, known) -> new RoleAssignments(posts, workload, seen, away, known)))));
     }
 
     private static Mono<Map<StaffId, Scope>> scopesOf(List<AreaRole> posts, ScopeRepository scopes) {

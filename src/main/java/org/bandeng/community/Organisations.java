@@ -103,11 +103,7 @@ public final class Organisations {
 
     /** Returns the organisation above the communities; empty if it is not known. */
     public Optional<Organisation> town() {
-        return byId.values().stream()
-                .filter(each -> each.kind() == Kind.TOWN)
-                .findFirst()
-                .flatMap(town -> named(town.name()))
-                .or(() -> own().filter(office -> office.kind() == Kind.TOWN));
+        return all().stream().filter(each -> each.kind() == Kind.TOWN).findFirst();
     }
 
     /** Returns the compounds that an organisation manages, or whose community it is. */
@@ -117,6 +113,17 @@ public final class Organisations {
                         .flatMap(Optional::stream)
                         .anyMatch(each -> each.id().equals(organisation.id())))
                 .toList();
+    }
+
+    /** Returns whether this is a property company other than the office of the settings. */
+    public boolean isCompany(@Nullable OrganisationId id) {
+        return find(id).filter(found -> found.kind() == Kind.COMPANY && byId.containsKey(found.id()))
+                .isPresent();
+    }
+
+    /** Returns the employer as it is recorded, whatever the settings say. */
+    Optional<Organisation> recordedEmployerOf(StaffId staff) {
+        return Optional.ofNullable(employers.get(staff)).map(byId::get);
     }
 
     public Optional<Organisation> employerOf(@Nullable StaffId staff) {

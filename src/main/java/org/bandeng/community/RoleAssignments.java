@@ -44,6 +44,7 @@ public final class RoleAssignments {
     private final Workload workload;
     private final Map<StaffId, Scope> scopes;
     private final Leaves leaves;
+    private final Organisations organisations;
 
     /** Where somebody is asked. */
     public enum Reach {
@@ -64,6 +65,16 @@ public final class RoleAssignments {
     }
 
     public RoleAssignments(Collection<AreaRole> posts, Workload workload, Map<StaffId, Scope> scopes, Leaves leaves) {
+        this(posts, workload, scopes, leaves, Organisations.NONE);
+    }
+
+    public RoleAssignments(
+            Collection<AreaRole> posts,
+            Workload workload,
+            Map<StaffId, Scope> scopes,
+            Leaves leaves,
+            Organisations organisations) {
+        this.organisations = organisations;
         this.leaves = leaves;
         this.scopes = Map.copyOf(scopes);
         this.workload = workload;
@@ -85,7 +96,11 @@ public final class RoleAssignments {
                 .filter(post -> post.holder().recipient() != null)
                 .map(post -> new AreaRole(post.holder(), post.role(), post.place(), post.grid(), post.rank(), always))
                 .toList();
-        return new RoleAssignments(posts, workload, scopes, leaves);
+        return new RoleAssignments(posts, workload, scopes, leaves, organisations);
+    }
+
+    public Organisations organisations() {
+        return organisations;
     }
 
     public Leaves leaves() {

@@ -23,9 +23,16 @@ public class ScopeRepository {
     private final PlaceRepository places;
     private final TransactionalOperator transaction;
     private final DirectoryCache cache;
-    private final Mono<Map<StaffId, Scope>> current;
+    private final OrganisationRepository organisations;
+    private final Mono<Map<StaffId, Scopes>> current;
 
-    ScopeRepository(Sql sql, PlaceRepository places, TransactionalOperator transaction, DirectoryCache cache) {
+    ScopeRepository(
+            Sql sql,
+            PlaceRepository places,
+            TransactionalOperator transaction,
+            DirectoryCache cache,
+            OrganisationRepository organisations) {
+        this.organisations = organisations;
         this.sql = sql;
         this.places = places;
         this.transaction = transaction;
@@ -37,25 +44,46 @@ public class ScopeRepository {
     public Mono<Scope> of(StaffId staff) {
         return current.filter(all -> all.containsKey(staff))
                 .switchIfEmpty(Mono.defer(this::load))
-                .map(all -> all.getOrDefault(staff, Scope.EVERYWHERE));
+                .mapNotNull(all -> all.get(staff))
+                .flatMap(scopes -> organisations
+                        .current()
+                        .map(known -> known.firmOf(staff).isPresent() ? scopes.inFirm : scopes.own))
+                .defaultIfEmpty(Scope.EVERYWHERE);
     }
 
-    private Mono<Map<StaffId, Scope>> load() {
-        return loadAreas()
-                .collect(Collectors.groupingBy(
-                        StaffPart::staff, Collectors.mapping(StaffPart::part, Collectors.toList())))
-                .zipWith(places.directory(), (areas, directory) -> areas.entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getKey, each -> scope(each.getValue(), directory))));
+    /** Which of the two holds depends on a setting, which may change while they are cached. */
+    private record Scopes(Scope own, Scope inFirm) {}
+
+    private Mono<Map<StaffId, Scopes>> load() {
+        return loadAreas().collect(Collectors.groupingBy(StaffPart::staff)).flatMap(areas -> places.directory()
+                .zipWhen(any -> organisations.current(), (directory, known) -> {
+                    FirmScopes firms = new FirmScopes(directory);
+                    return areas.values().stream()
+                            .collect(Collectors.toMap(
+                                    rows -> rows.get(0).staff, rows -> scopes(rows, directory, known, firms)));
+                }));
+    }
+
+    /** No employer restricts an administrator, so that some account can always see a ticket. */
+    private static Scopes scopes(
+            List<StaffPart> rows, PlaceDirectory directory, Organisations known, FirmScopes firms) {
+        Scope own = scope(rows.stream().map(StaffPart::part).toList(), directory);
+        return new Scopes(
+                own,
+                known.recordedEmployerOf(rows.get(0).staff)
+                        .filter(any -> !rows.get(0).admin)
+                        .map(employer -> firms.narrowed(own, employer))
+                        .orElse(own));
     }
 
     /** A place id or a grid id; the other is 0. Both are 0 for the whole community. */
     private record Area(long place, long grid) {}
 
-    private record StaffPart(StaffId staff, Area part) {}
+    private record StaffPart(StaffId staff, Area part, boolean admin) {}
 
     private Flux<StaffPart> loadAreas() {
         return sql.query(StaffPart.class, """
-                select s.id as staff_id, coalesce(a.place_id, 0) as place, coalesce(a.grid_id, 0) as grid
+                select s.id as staff_id, coalesce(a.place_id, 0) as place, coalesce(a.grid_id, 0) as grid, s.role = 'admin' as admin
                 from staff s left join staff_scope a on a.staff_id = s.id""");
     }
 
@@ -75,7 +103,7 @@ public class ScopeRepository {
     public Mono<Map<StaffId, List<String>>> names() {
         return sql.query(
                         StaffPart.class,
-                        "select staff_id, coalesce(place_id, 0) as place, coalesce(grid_id, 0) as grid from staff_scope")
+                        "select staff_id, coalesce(place_id, 0) as place, coalesce(grid_id, 0) as grid, false as admin from staff_scope")
                 .collectList()
                 .zipWith(places.directory(), (areas, directory) -> {
                     Map<StaffId, List<String>> names = new HashMap<>();
@@ -94,24 +122,35 @@ public class ScopeRepository {
 
     /** Returns the names that match neither a place nor a grid. */
     public Mono<List<String>> unknownNames(List<String> names) {
-        return places.directory().map(directory -> names.stream()
-                .filter(name -> findArea(name, directory).isEmpty())
+        return places.directory().zipWhen(any -> organisations.current(), (directory, known) -> names.stream()
+                .filter(name -> findAreas(name, directory, known).isEmpty())
                 .toList());
     }
 
     /**
      * Replaces a staff member's scope.
      *
-     * @param names full names of places or grids; empty for the whole community
+     * @param names full names of places or grids, or names of organisations; empty for the whole community
      * @return the unknown names; if there are any, nothing was changed
      */
     public Mono<List<String>> restrictTo(StaffId staff, List<String> names) {
-        return places.directory().flatMap(directory -> {
-            List<Area> parts = new ArrayList<>();
-            List<String> unknown = new ArrayList<>();
-            names.forEach(name -> findArea(name, directory).ifPresentOrElse(parts::add, () -> unknown.add(name)));
+        return places.directory().flatMap(directory -> organisations.current().flatMap(known -> {
+            List<String> unknown = names.stream()
+                    .filter(name -> findAreas(name, directory, known).isEmpty())
+                    .toList();
+            List<Area> parts = names.stream()
+                    .flatMap(name -> findAreas(name, directory, known).stream())
+                    .toList();
             return unknown.isEmpty() ? replace(staff, parts).thenReturn(unknown) : Mono.just(unknown);
-        });
+        }));
+    }
+
+    /** An organisation's name stands for the compounds that it has now. */
+    private static List<Area> findAreas(String name, PlaceDirectory directory, Organisations known) {
+        return findArea(name, directory).map(List::of).orElseGet(() -> known.named(name).stream()
+                .flatMap(organisation -> known.compoundsOf(organisation, directory).stream())
+                .map(compound -> new Area(compound.id().value(), 0))
+                .toList());
     }
 
     private static Optional<Area> findArea(String name, PlaceDirectory directory) {

@@ -101,6 +101,7 @@ class WaitingResidents implements JobHandler {
                 .flatMapIterable(all -> all)
                 .filter(member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER)
                         && !resident.id().equals(member.weChat()))
-                .filterWhen(member -> scopes.of(member.id()).map(scope -> scope.contains(resident.home())));
+                .filterWhen(member ->
+                        scopes.of(member.id()).map(scope -> scope.firm() == null && scope.contains(resident.home())));
     }
 }

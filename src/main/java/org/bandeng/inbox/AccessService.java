@@ -2,10 +2,14 @@ package org.bandeng.inbox;
 
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
+import org.bandeng.conversation.history.StaffWaits;
 import org.bandeng.conversation.history.Transcript;
+import org.bandeng.data.ValidationException;
 import org.bandeng.media.MediaService;
 import org.bandeng.ticket.CallerVisibility;
 import org.bandeng.ticket.TicketId;
@@ -29,6 +33,8 @@ public class AccessService {
     private final MediaService media;
     private final Transcript transcript;
     private final ConversationAccess conversations;
+    private final StaffWaits waits;
+    private final OrganisationRepository organisations;
 
     /** Returns which tickets the user may see. */
     public Mono<TicketVisibility> visibilityOf(StaffUser user) {
@@ -108,6 +114,22 @@ public class AccessService {
                         ? Mono.just(true)
                         : tickets.hasVisibleTicket(resident, ticketVisibility))
                 .defaultIfEmpty(false);
+    }
+
+    /**
+     * Fails with a {@link ValidationException} if the user works for a firm, and the resident waits for the community or talks with it. The
+     * firm's reply would count as the community's answer, and take the resident out of its queue.
+     */
+    public Mono<Void> requireOwnConversation(StaffUser user, Resident resident) {
+        return visibilityOf(user)
+                .filter(any -> resident.isWithStaff())
+                .mapNotNull(visibility -> visibility.scope().firm())
+                .flatMap(firm -> waits.lastReplier(resident.id())
+                        .flatMap(replier ->
+                                organisations.current().flatMap(known -> Mono.justOrEmpty(known.employerOf(replier))))
+                        .filter(employer -> employer.id().equals(firm.id()))
+                        .switchIfEmpty(ValidationException.error("community-conversation")))
+                .then();
     }
 
     public Mono<QueueRepository.Reader> reader(StaffUser user) {

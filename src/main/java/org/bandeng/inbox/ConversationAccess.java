@@ -35,7 +35,7 @@ public class ConversationAccess {
     public record Part(LongPredicate messages, boolean notes) {}
 
     public Mono<Part> partOf(ResidentId resident, TicketVisibility visibility) {
-        if (visibility.scope().isEverywhere()) {
+        if (visibility.scope().isUnrestricted()) {
             return Mono.just(new Part(id -> true, true));
         }
         return transcript.linkedMessages(resident, MESSAGES).collectList().flatMap(messages -> ticketsOf(
@@ -43,7 +43,9 @@ public class ConversationAccess {
                 .map(found -> {
                     ConversationVisibility rule = new ConversationVisibility(visibility, found);
                     Set<Long> visible = rule.visibleAmong(messages);
-                    return new Part(visible::contains, !rule.hasHiddenTicket());
+                    return new Part(
+                            visible::contains,
+                            !rule.hasHiddenTicket() && visibility.scope().firm() == null);
                 }));
     }
 

@@ -23,7 +23,7 @@ import org.bandeng.ticket.TicketVisibility;
  *   <li>A message and the bot's reply share the fate of the tickets that they are attached to, name or gave their words to.
  *   <li>The rest of a dialog shares the fate of its tickets. An unfinished report has no place yet, and so is in no scope.
  *   <li>Any other message may be about any ticket. It is hidden while the resident has a hidden ticket, unless it answers a
- *       message of staff that the reader may see.
+ *       message of staff that the reader may see. A firm's people never see it otherwise, because it was told to the community.
  * </ol>
  */
 final class ConversationVisibility {
@@ -125,17 +125,24 @@ final class ConversationVisibility {
             List<Ticket> about = ticketsOf(exchange);
             Instant at = exchange.first.at();
             boolean own = exchange.isBy("staff") && Objects.equals(exchange.first.staff(), visibility.staff());
-            boolean answers = exchange.isBy("resident") && at.isBefore(answersUntil);
+            // What the bot has answered was not said to the firm's colleague.
+            boolean answers = exchange.isBy("resident")
+                    && at.isBefore(answersUntil)
+                    && (!inFirm() || exchange.messages.size() == 1);
             exchange.hasTicket = !about.isEmpty();
             exchange.visible = exchange.hasTicket
                     ? about.stream().allMatch(visibility::mayWorkOn)
-                    : own || answers || !mayConcernHiddenTicket(at);
+                    : own || answers || !(inFirm() || mayConcernHiddenTicket(at));
             if (!exchange.visible) {
                 answersUntil = exchange.hasTicket || exchange.isBy("staff") ? Instant.MIN : answersUntil;
             } else if (exchange.isBy("staff")) {
                 answersUntil = at.plus(ANSWER_WINDOW);
             }
         }
+    }
+
+    private boolean inFirm() {
+        return visibility.scope().firm() != null;
     }
 
     private List<Ticket> ticketsOf(Exchange exchange) {

@@ -42,9 +42,13 @@ public class QueueRepository {
     /** A row's latest message is looked for among this many, so a long conversation does not slow the queue. */
     private static final int RECENT_MESSAGES = 50;
 
-    /** Selects the rows that the reader may see. Every statement starts with it; {@link #query} binds its parameters. */
+    /**
+     * Selects the rows that the reader may see. Every statement starts with it; {@link #query} binds its parameters and fills in the reader's
+     * firm. A conversation is a firm's only once its people have written in it.
+     */
     private static final String VISIBLE = """
-                with tickets as not materialized (select t.*, first_missed(t, $5) as missed from ticket t where $1 or place_id = any($2) or assignee_id = $3),
+                with reader as not materialized (select %s::bigint as firm),
+            tickets as not materialized (select t.*, first_missed(t, $5) as missed from ticket t where ($1 or place_id = any($2) or assignee_id = $3) and %s),
                 residents as not materialized (select * from resident r where $4 and erased_at is null and ($1 or home_id = any($2)
                     or exists (select 1 from tickets t where t.resident_id = r.id)
                     or exists (select 1 from ticket_follower f join tickets t on t.id = f.ticket_id where f.resident_id = r.id))),
@@ -53,10 +57,9 @@ public class QueueRepository {
                 select r.id, r.passed_on, r.with_staff_since as began, (select id from handlers where id = reply.staff_id) as staff_id,
                     reply.id is null or next.created_at is not null as waits,
                         coalesce(next.created_at, reply.created_at, r.with_staff_since) as since, (select min(at) %s) as requested_at
-                    from residents r
-                    %s
-                    where r.with_staff_since is not null)
-                """.formatted(StaffWaits.OPEN_REQUESTS, StaffWaits.REPLY_AND_NEXT);
+                    from reader, residents r %s
+                where r.with_staff_since is not null and (firm is null or reply.staff_id in (select id from staff where employer_id = firm)))
+            """;
 
     /** Holds for a message of resident {@code r}, unless it is the code with which a colleague has linked their WeChat. */
     private static final String NO_LINK_CODE =
@@ -99,7 +102,8 @@ public class QueueRepository {
                         union all select r.id, 'danger', m.created_at, m.created_at, null from message m join residents r on r.id = m.resident_id
                             where m.created_at > $5 - interval '3 hours' and m.id > r.done_until and %s
                         union all select r.id, 'home_visit', d.created_at, null, null from home_visit_task d join residents r on r.id = resident_id where done_at is null
-                        and ($1 or exists (select 1 from message m where m.id = d.message_id and (m.ticket_id is null or m.ticket_id in (select id from tickets))))
+                        and exists (select 1 from reader where $1 and firm is null or exists (
+                        select 1 from message m where m.id = d.message_id and (m.ticket_id is null and firm is null or m.ticket_id in (select id from tickets))))
                         union all select r.id, 'mentioned', at, null, $3 from resident_note join residents r on r.id = resident_id where unread_by <> '{}' and $3 = any(unread_by)
                         union all select r.id, 'mentioned', m.created_at, m.created_at, $3 from message m join residents r on r.id = m.resident_id where m.unread_by = $3
                         union all select r.id, 'unfinished', turn.at, turn.at - interval '10 seconds', null
@@ -107,7 +111,8 @@ public class QueueRepository {
                                 union (select resident_id from dialog_turn where ending = 'paused' and at > $5 - interval '1 day' order by at desc limit 200)) asked
                             join residents r on r.id = asked.resident_id
                             join lateral (select at from dialog_turn where resident_id = r.id and first order by id desc limit 1) turn on true
-                            where $1 and not exists (select 1 from ticket where resident_id = r.id and updated_at >= turn.at - interval '10 seconds')
+                            where $1 and (select firm is null from reader)
+                        and not exists (select 1 from ticket where resident_id = r.id and updated_at >= turn.at - interval '10 seconds')
                                 and not exists (select 1 from staff where resident_id = r.id)
                                 and exists (select 1 from message where resident_id = r.id and id > r.done_until and direction = 'in' and kind not in ('event', 'report', 'sealed'))) c
                     left join lateral (select id, assignee_id from tickets where resident_id = c.id and open and c.reason <> 'unfinished'
@@ -345,9 +350,15 @@ public class QueueRepository {
                 Objects.requireNonNullElse(reader.visibility.staff(), new StaffId(0)),
                 reader.conversations,
                 clock.instant());
+        Scope.Firm firm = scope.firm();
+        String visible = VISIBLE.formatted(
+                firm == null ? "null" : firm.id().value(),
+                reader.visibility.firmCondition("t"),
+                StaffWaits.OPEN_REQUESTS,
+                StaffWaits.REPLY_AND_NEXT);
         return sql.query(
                 type,
-                VISIBLE + statement,
+                visible + statement,
                 Stream.concat(common, Stream.of(more)).toArray());
     }
 }

@@ -79,7 +79,7 @@ final class ReportComposer {
         section("overview");
         Group total = figures.total();
         blocks.add(new Paragraph(lead(total)));
-        if (!data.scope().isEverywhere()) {
+        if (!data.scope().isUnrestricted()) {
             blocks.add(new Note(words.own("partial-area")));
         }
         if (!data.period().last().isBefore(data.madeAt().toLocalDate())) {

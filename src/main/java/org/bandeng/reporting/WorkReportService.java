@@ -97,7 +97,7 @@ public class WorkReportService {
                         figures.marks(scope, query),
                         topics.underWay(from, until, scope).collectList(),
                         // A recipient's address is encrypted, so no area can be matched with it.
-                        visits.count(period.first(), period.last(), scope.isEverywhere() ? null : user.id()),
+                        visits.count(period.first(), period.last(), scope.isUnrestricted() ? null : user.id()),
                         cases.among(tickets.possibleCases(), without, user),
                         activities
                                 .heldIn(from, until, scope)

@@ -46,13 +46,19 @@ public class CallerVisibility {
 
     /** Like {@link #isHidden}, for several residents. */
     public Mono<Set<ResidentId>> hiddenAmong(List<ResidentId> residents, TicketVisibility visibility) {
-        if (visibility.scope().isEverywhere()) {
+        if (visibility.scope().isUnrestricted()) {
             return Mono.just(Set.of());
         }
-        return sql.query(Report.class, """
+        return sql.query(
+                        Report.class,
+                        """
                 select distinct t.resident_id, t.id = (select min(id) from ticket where resident_id = t.resident_id) as earliest, e.staff_id
                 from ticket t join ticket_event e on e.ticket_id = t.id and e.type = 'open'
-                where t.resident_id = any($1::bigint[]) and (t.place_id = any($2) or t.assignee_id = $3::bigint)""", residents, visibility.scope().ids(), visibility.staff())
+                where t.resident_id = any($1::bigint[]) and ($4 or t.place_id = any($2) or t.assignee_id = $3::bigint) and %s""".formatted(visibility.firmCondition("t")),
+                        residents,
+                        visibility.scope().ids(),
+                        visibility.staff(),
+                        visibility.scope().isEverywhere())
                 .collectList()
                 .flatMapMany(this::withoutOpenCard)
                 .concatMap(resident -> contacts.find(resident).map(caller -> resident))
@@ -74,6 +80,6 @@ public class CallerVisibility {
     private Mono<Boolean> opensCard(Report report) {
         return report.earliest || report.staffId == null
                 ? Mono.just(report.earliest)
-                : scopes.of(report.staffId).map(Scope::isEverywhere);
+                : scopes.of(report.staffId).map(Scope::isUnrestricted);
     }
 }

@@ -18,6 +18,8 @@ public enum ChangeReason implements Coded {
     LEFT,
     /** The role or the area of the assignee has changed. */
     RIGHTS_CHANGED,
+    /** The company of its estate or of its assignee has changed. */
+    COMPANY_CHANGED,
     /** The assignee has gone on leave. */
     AWAY,
     /** It was not resolved in time. */

@@ -93,7 +93,7 @@ public enum ChangeRule {
     public static ChangeRule of(TicketAction action, @Nullable ChangeReason cause) {
         return switch (action) {
             case OPEN -> cause == ChangeReason.NO_RULE ? OPENED_WITHOUT_RULE : OPENED;
-            case DISPATCH -> DISPATCHED;
+            case DISPATCH -> cause == ChangeReason.COMPANY_CHANGED ? GIVEN_BACK : DISPATCHED;
             case DECLINE -> GIVEN_BACK;
             case ESCALATE -> ofEscalation(cause);
             case OVERDUE -> OVERDUE;

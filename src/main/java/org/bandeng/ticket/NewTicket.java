@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param place null if the place is not in the directory
  * @param urgent whether somebody must go at once
  * @param today whether it cannot wait for the next working day; false if it is urgent
+ * @param aboutCompany whether it is known to be a complaint about the property company; otherwise its category and words decide
  */
 public record NewTicket(
         ResidentId resident,
@@ -24,13 +25,31 @@ public record NewTicket(
         @Nullable PlaceId place,
         String placeText,
         boolean urgent,
-        boolean today) {
+        boolean today,
+        boolean aboutCompany) {
 
     public NewTicket {
         summary = Markup.strip(summary);
         words = Markup.strip(words);
         placeText = Markup.strip(placeText);
         today = today && !urgent;
+    }
+
+    public NewTicket(
+            ResidentId resident,
+            String category,
+            String title,
+            String summary,
+            String words,
+            @Nullable PlaceId place,
+            String placeText,
+            boolean urgent,
+            boolean today) {
+        this(resident, category, title, summary, words, place, placeText, urgent, today, false);
+    }
+
+    public NewTicket asComplaint(boolean complaint) {
+        return new NewTicket(resident, category, title, summary, words, place, placeText, urgent, today, complaint);
     }
 
     /** Creates an emergency or an ordinary ticket. */

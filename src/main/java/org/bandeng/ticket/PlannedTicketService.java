@@ -13,6 +13,7 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
 import org.bandeng.data.ValidationException;
 import org.bandeng.ticket.staff.MentionException;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,7 @@ public class PlannedTicketService {
         return Flux.fromIterable(numbers)
                 .concatMap(number -> Mono.justOrEmpty(TicketNumber.parse(number.toString()))
                         .flatMap(tickets::byNumber)
-                        .filter(ticket -> scope.contains(ticket.place())
+                        .filter(ticket -> new TicketVisibility(null, StaffMember.Role.HANDLER, scope).covers(ticket)
                                 && !(ticket.urgent() && ticket.status().isOpen()))
                         .switchIfEmpty(Mono.error(() -> new ValidationException("tickets", "tickets"))))
                 .collectList();

@@ -14,8 +14,10 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.community.settings.OfficeSettings;
+import org.bandeng.data.ValidationException;
 import org.bandeng.ticket.routing.AssignmentPolicy;
 import org.bandeng.ticket.routing.Deadlines;
+import org.bandeng.ticket.routing.Holders;
 import org.bandeng.ticket.routing.PastOffers;
 import org.bandeng.ticket.routing.RoutingRules;
 import org.springframework.stereotype.Service;
@@ -40,8 +42,7 @@ public class Reassignments {
             Ticket ticket, TicketCommand ticketCommand, AssignmentPolicy assignmentPolicy) {
         return switch (ticketCommand.action()) {
             case DISPATCH ->
-                Mono.just(ticketCommand.withAssignment(
-                        assignmentPolicy.dispatched(ticket, ticketCommand.level(), ticketCommand.assignee())));
+                Mono.fromSupplier(() -> ticketCommand.withAssignment(byHand(ticket, ticketCommand, assignmentPolicy)));
             case DECLINE -> nextInLine(ticket, ticketCommand, assignmentPolicy);
             case ESCALATE ->
                 Mono.justOrEmpty(
@@ -57,6 +58,24 @@ public class Reassignments {
             default ->
                 assignmentOnReopen(ticket, ticketCommand, assignmentPolicy).map(ticketCommand::withAssignment);
         };
+    }
+
+    /** A company may send its people to a ticket that has gone up, but does not take it back from the community. */
+    private static Assignment byHand(Ticket ticket, TicketCommand command, AssignmentPolicy policy) {
+        Holders holders = policy.holders();
+        ValidationException.require(
+                !holders.wouldReachAccused(ticket, command.level(), command.assignee()), "about-company", "");
+        return holders.isAboveFirmOf(command.actor().staff(), ticket)
+                ? policy.manual(ticket, null, command.assignee())
+                : policy.dispatched(ticket, command.level(), command.assignee());
+    }
+
+    /** Fails with a {@link ValidationException} if a firm's employee would end a ticket that has gone up to the community. */
+    Mono<Void> requireOwn(Ticket ticket, Actor actor) {
+        return Mono.justOrEmpty(actor.staff())
+                .flatMap(staff ->
+                        loadAssignmentPolicy().filter(policy -> policy.holders().isAboveFirmOf(staff, ticket)))
+                .flatMap(above -> ValidationException.error("with-community"));
     }
 
     /** A steward who cannot settle a complaint about a neighbour needs the community office, and not a repairer. */
@@ -97,6 +116,8 @@ public class Reassignments {
                         .collectList()
                         .map(actions -> Collections.frequency(actions, TicketAction.REOPEN)
                                 <= Collections.frequency(actions, TicketAction.UNDO_REOPEN)))
+                .filter(resolver -> policy.holders()
+                        .mayBeAsked(resolver, Level.COMPOUND, AssignmentPolicy.RoutingCriteria.of(ticket)))
                 .filterWhen(colleagues::isAvailable)
                 .map(resolver -> policy.returned(ticket, next))
                 .defaultIfEmpty(next);

@@ -129,14 +129,15 @@ public class SharedTickets {
         Follower first = followers.get(0);
         return places.directory()
                 .map(directory -> new NewTicket(
-                        first.resident(),
-                        shared.category(),
-                        shared.title(),
-                        first.words().isBlank() ? shared.title() : first.words(),
-                        first.words(),
-                        shared.place(),
-                        directory.nameOf(shared.place()),
-                        shared.urgent()))
+                                first.resident(),
+                                shared.category(),
+                                shared.title(),
+                                first.words().isBlank() ? shared.title() : first.words(),
+                                first.words(),
+                                shared.place(),
+                                directory.nameOf(shared.place()),
+                                shared.urgent())
+                        .asComplaint(shared.aboutCompany()))
                 .zipWith(reassignments.loadAssignmentPolicy().map(policy -> sameAssignee(shared, policy)))
                 .flatMap(next ->
                         store.insert(next.getT1(), shared.labels().priority(), next.getT2(), true, service.now()))

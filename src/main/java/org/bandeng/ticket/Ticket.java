@@ -9,6 +9,8 @@ import java.util.function.UnaryOperator;
 import lombok.AccessLevel;
 import lombok.With;
 import org.bandeng.chinese.Excerpt;
+import org.bandeng.community.OrganisationId;
+import org.bandeng.community.Organisations;
 import org.bandeng.community.ParkingDetails;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -38,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  * @param appointment the agreed time of the visit; null if there is none
  * @param proposal a time for the visit that waits for an answer; null if there is none
  * @param version the number of events in its history
+ * @param company the last property company that has held it; null if none has
+ * @param aboutCompany whether it is a complaint about the company or its people, who never read it
  */
 @With(AccessLevel.PACKAGE)
 public record Ticket(
@@ -63,7 +67,9 @@ public record Ticket(
         @Nullable Proposal proposal,
         int version,
         Instant openedAt,
-        Instant updatedAt) {
+        Instant updatedAt,
+        @Nullable OrganisationId company,
+        boolean aboutCompany) {
 
     public static final int MAX_SUMMARY_LENGTH = 10_000;
 
@@ -171,6 +177,18 @@ public record Ticket(
     /** Returns a copy that does not tell when somebody is at home. */
     public Ticket withoutVisit() {
         return withAppointment(null).withProposal(null);
+    }
+
+    /** Notes the company that holds the ticket now. */
+    Ticket withHolderNoted(Organisations organisations) {
+        return organisations.isCompany(assignment.organisation()) && !aboutCompany
+                ? withCompany(assignment.organisation())
+                : this;
+    }
+
+    /** Makes the ticket a complaint about the company, or takes that back. */
+    Ticket asComplaint(boolean complaint) {
+        return complaint ? withAboutCompany(true).withCompany(null) : withAboutCompany(false);
     }
 
     Ticket withPriority(Labels.Priority priority) {

@@ -42,13 +42,7 @@ public class TicketCorrections {
      */
     public Mono<Ticket> recategorize(TicketNumber number, int version, String category, String title, StaffId staff) {
         return service.changeIfVersionMatches(
-                number,
-                version,
-                ticket -> correct(
-                        ticket,
-                        ticket.withCategory(category, title),
-                        TicketCommand.of(
-                                TicketAction.RECATEGORIZE, Actor.staff(staff), ticket.title() + " → " + title)));
+                number, version, ticket -> recategorize(ticket, category, title, Actor.staff(staff)));
     }
 
     /**
@@ -122,16 +116,28 @@ public class TicketCorrections {
                         ? ticket.status().isOpen()
                         : ticket.allows(TicketAction.ACCEPT) && !ticket.urgent())
                 .flatMap(shared::releaseFollowers)
-                .flatMap(ticket -> correct(
-                        ticket,
-                        ticket.withCategory(category, title),
-                        TicketCommand.of(TicketAction.RECATEGORIZE, Actor.RESIDENT, ticket.title() + " → " + title))));
+                .flatMap(ticket -> recategorize(ticket, category, title, Actor.RESIDENT)));
     }
 
-    /** Replaces a guessed category. Returns empty once staff have acted on the ticket, or a neighbour relies on it, or if it would cease to be confidential. */
+    private Mono<Ticket> recategorize(Ticket ticket, String category, String title, Actor actor) {
+        return withCategory(ticket, category, title, actor.staff() != null)
+                .flatMap(corrected -> correct(
+                        ticket,
+                        corrected,
+                        TicketCommand.of(TicketAction.RECATEGORIZE, actor, ticket.title() + " → " + title)));
+    }
+
+    /** Staff who choose the company's category mean a complaint, even if its words mention a bill. */
+    private Mono<Ticket> withCategory(Ticket ticket, String category, String title, boolean byStaff) {
+        return reassignments.loadAssignmentPolicy().map(policy -> ticket.withCategory(category, title)
+                .asComplaint(policy.isComplaint(category, ticket.summary(), byStaff)));
+    }
+
+    /** Replaces a guessed category. Returns empty once staff have acted on the ticket, or a neighbour relies on it, or if it would cease to be confidential or reach the accused company. */
     public Mono<Ticket> replaceCategory(
             TicketNumber number, String category, String title, Confidentiality confidential) {
         return transaction.transactional(service.lockAndLoad(number)
+                .filter(ticket -> !ticket.aboutCompany())
                 .filter(ticket -> !confidential.covers(ticket)
                         || confidential.covers(
                                 ticket.withCategory(category, title).mapTexts(text -> "")))
@@ -210,10 +216,11 @@ public class TicketCorrections {
 
     /** Returns the assignment that a correction would lead to, or empty if it would not change. */
     public Mono<Assignment> preview(Ticket ticket, String category, @Nullable PlaceId place) {
-        return reassignment(
-                ticket,
-                ticket.withCategory(category, "").withPlace(place, ""),
-                category.equals(ticket.category()) ? TicketAction.RELOCATE : TicketAction.RECATEGORIZE);
+        return category.equals(ticket.category())
+                ? reassignment(ticket, ticket.withPlace(place, ""), TicketAction.RELOCATE)
+                : withCategory(ticket, category, "", true)
+                        .flatMap(corrected ->
+                                reassignment(ticket, corrected.withPlace(place, ""), TicketAction.RECATEGORIZE));
     }
 
     /**
@@ -230,7 +237,10 @@ public class TicketCorrections {
                             .orElseGet(() -> policy.atDispatchers(RoutingCriteria.of(ticket)));
                     Assignment assignment = rule.apply(corrected);
                     Assignment former = rule.apply(before);
-                    boolean others = !assignment.office().equals(before.office());
+                    if (corrected.aboutCompany() && !before.aboutCompany()) {
+                        return assignment;
+                    }
+                    boolean others = !assignment.isWithOfficeOf(before.assignment());
                     boolean climbed = before.level().compareTo(former.level()) > 0
                             && before.level().compareTo(assignment.level()) > 0;
                     boolean anew = before.allows(TicketAction.ACCEPT)

@@ -23,6 +23,7 @@ public class TicketRelations {
     private final PriorityService priorities;
     private final MergedTickets merges;
     private final SharedTickets shared;
+    private final Reassignments reassignments;
 
     /**
      * Merges a duplicate into another ticket. The duplicate's reporters become followers of the target, which also gets
@@ -53,11 +54,17 @@ public class TicketRelations {
         if (!PersonalAlarms.mayMerge(duplicate, kept)) {
             return ValidationException.error("personal-alarm");
         }
+        if (duplicate.aboutCompany() != kept.aboutCompany()) {
+            return ValidationException.error("merge-complaint");
+        }
         if (duplicate.comingVisit(ticketService.now()).isPresent()) {
             return ValidationException.error("agreed-visit");
         }
         TicketCommand link = TicketCommand.of(TicketAction.LINK, who, MergedTickets.MERGED + duplicate.number());
-        return merges.merge(duplicate, kept, who).flatMap(target -> ticketService.execute(target, link));
+        return reassignments
+                .requireOwn(duplicate, who)
+                .then(Mono.defer(() -> merges.merge(duplicate, kept, who)))
+                .flatMap(target -> ticketService.execute(target, link));
     }
 
     /** Returns whether an event records that staff have merged a duplicate into its ticket. */
@@ -80,7 +87,7 @@ public class TicketRelations {
                 .filter(mergeable.and(any -> !number.equals(into)))
                 .flatMap(target -> ticketService
                         .lockAndLoad(number)
-                        .filter(mergeable)
+                        .filter(mergeable.and(duplicate -> duplicate.aboutCompany() == target.aboutCompany()))
                         .flatMap(duplicate ->
                                 duplicate.comingVisit(ticketService.now()).isPresent()
                                         ? mergeOwn(target, duplicate)

@@ -28,7 +28,8 @@ public class TicketRepository {
     public static final String COLUMNS = """
             id, number, resident_id, summary, words, gist, urgent, version, opened_at, updated_at, category, title, place_id, place_text, status, level,
             office, assignee_id, remind_at, due_at, resolve_by, outcome, waiting_for as waiting_what, waiting_since, priority, tags, merged_into,
-            appointment_start, appointment_end, proposal_side, proposal_start, proposal_end, limit_at, plate, bay, charger
+            appointment_start, appointment_end, proposal_side, proposal_start, proposal_end, limit_at, plate, bay, charger,
+            organisation_id, company_id, about_company
             """;
 
     /** The condition that staff have discarded a row of {@code ticket}. */
@@ -38,7 +39,8 @@ public class TicketRepository {
 
     private static final String EVENTS = """
             select e.*, type as action, actor as actor_kind, private as is_private, at as updated_at, e.waiting_for as waiting_what,
-                t.number, t.resident_id, t.summary, t.words, t.gist, t.urgent, t.opened_at, t.plate, t.bay, t.charger
+                t.number, t.resident_id, t.summary, t.words, t.gist, t.urgent, t.opened_at, t.plate, t.bay, t.charger,
+                t.company_id, t.about_company
             from ticket_event e join ticket t on t.id = e.ticket_id where e.ticket_id = $1
             """;
 
@@ -151,8 +153,8 @@ public class TicketRepository {
         return sql.queryFirst(
                 Boolean.class,
                 """
-                select exists (select 1 from ticket where ($2 or place_id = any($3) or assignee_id = $4) and id in (
-                    select id from ticket where resident_id = $1 union all select ticket_id from ticket_follower where resident_id = $1))""",
+                select exists (select 1 from ticket where ($2 or place_id = any($3) or assignee_id = $4) and %s
+                    and id in (select id from ticket where resident_id = $1 union all select ticket_id from ticket_follower where resident_id = $1))""".formatted(visibility.firmCondition("ticket")),
                 resident,
                 visibility.scope().isEverywhere(),
                 visibility.scope().ids(),
@@ -169,8 +171,8 @@ public class TicketRepository {
                 """
                 select e.id, e.staff_id, e.note, t.number, e.at from ticket t join ticket_event e on e.ticket_id = t.id
                 where t.resident_id = $1 and e.type = 'note' and e.private and e.staff_id is not null
-                  and ($2 or t.place_id = any($3) or t.assignee_id = $4)
-                order by e.at desc limit $5""",
+                  and ($2 or t.place_id = any($3) or t.assignee_id = $4) and %s
+                        order by e.at desc limit $5""".formatted(visibility.firmCondition("t")),
                 resident,
                 visibility.scope().isEverywhere(),
                 visibility.scope().ids(),

@@ -17,7 +17,6 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.data.ValidationException;
 import org.bandeng.ticket.appointment.AppointmentChange;
 import org.bandeng.ticket.appointment.AppointmentService;
@@ -47,7 +46,6 @@ public class TicketService {
     private final StaffRepository colleagues;
     private final RoutingRules rules;
     private final ObjectProvider<ResolutionPhotos> resolutionPhotos;
-    private final OfficeSettings community;
     private final Reassignments reassignments;
     private final RepairChecks repairChecks;
     private final ObjectProvider<SharedTickets> shared;
@@ -57,7 +55,11 @@ public class TicketService {
 
     /** Opens a ticket and dispatches it by the routing rules. If no rule matches, it goes to the community's dispatchers. */
     public Mono<Ticket> open(NewTicket ticket, Actor actor) {
-        return open(ticket, actor, AssignmentPolicy::byRule);
+        return reassignments
+                .loadAssignmentPolicy()
+                .map(policy -> !ticket.urgent()
+                        && policy.isComplaint(ticket.category(), ticket.summary(), ticket.aboutCompany()))
+                .flatMap(complaint -> open(ticket.asComplaint(complaint), actor, AssignmentPolicy::byRule));
     }
 
     Mono<Ticket> open(
@@ -70,7 +72,8 @@ public class TicketService {
                 ticket.urgent(),
                 ticket.today(),
                 ticket.summary(),
-                ticket.resident());
+                ticket.resident(),
+                ticket.aboutCompany());
         return reassignments.loadAssignmentPolicy().flatMap(assignmentPolicy -> {
             AssignmentPolicy.@Nullable RoutingDecision given =
                     routing.apply(assignmentPolicy, criteria).orElse(null);
@@ -312,7 +315,10 @@ public class TicketService {
             case RESTORE -> restore(ticket, ticketCommand);
             case RESOLVE -> checkResolvable(ticket, ticketCommand).then(Mono.defer(() -> apply(ticket, ticketCommand)));
             case WITHDRAW ->
-                shared.getObject().prepareWithdrawal(ticket, ticketCommand).flatMap(own -> apply(own, ticketCommand));
+                reassignments
+                        .requireOwn(ticket, ticketCommand.actor())
+                        .then(shared.getObject().prepareWithdrawal(ticket, ticketCommand))
+                        .flatMap(own -> apply(own, ticketCommand));
             case ADD ->
                 apply(withAddition(ticket, ticketCommand), ticketCommand).flatMap(this::resumeIfWaitingForResident);
             default -> apply(ticket, ticketCommand);
@@ -403,15 +409,18 @@ public class TicketService {
     }
 
     Mono<Ticket> openPlanned(NewTicket ticket, Actor actor, StaffId assignee, Instant due) {
-        Assignment planned =
-                new Assignment(Level.COMMUNITY, community.office(), assignee, null, null, null).plannedFor(due, now());
-        return transaction.transactional(store.insert(ticket, planned, false, now())
-                .delayUntil(opened -> store.plan(opened.id(), due))
-                .delayUntil(opened -> recordEvent(opened, TicketCommand.of(TicketAction.OPEN, actor, ticket.summary())))
-                .flatMap(opened -> write(
-                        opened,
-                        TicketCommand.of(TicketAction.DISPATCH, Actor.SYSTEM, planned.office())
-                                .withAssignment(planned))));
+        return reassignments
+                .loadAssignmentPolicy()
+                .map(policy -> policy.atCommunity(ticket.place(), assignee).plannedFor(due, now()))
+                .flatMap(planned -> store.insert(ticket, planned, false, now())
+                        .delayUntil(opened -> store.plan(opened.id(), due))
+                        .delayUntil(opened ->
+                                recordEvent(opened, TicketCommand.of(TicketAction.OPEN, actor, ticket.summary())))
+                        .flatMap(opened -> write(
+                                opened,
+                                TicketCommand.of(TicketAction.DISPATCH, Actor.SYSTEM, planned.office())
+                                        .withAssignment(planned))))
+                .as(transaction::transactional);
     }
 
     /** Applies and stores a command. A planned ticket keeps its due date when it is reassigned, unless it is for today. */
@@ -435,9 +444,9 @@ public class TicketService {
     }
 
     private Mono<Ticket> save(Ticket next, TicketCommand ticketCommand) {
-        return store.update(next, ticketCommand.action())
-                .then(recordEvent(next, ticketCommand))
-                .thenReturn(next);
+        return store.withHolderNoted(next)
+                .delayUntil(noted -> store.update(noted, ticketCommand.action()))
+                .delayUntil(noted -> recordEvent(noted, ticketCommand));
     }
 
     Mono<Void> recordEvent(Ticket ticket, TicketCommand command) {

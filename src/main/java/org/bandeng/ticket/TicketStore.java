@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Read;
@@ -25,14 +26,14 @@ class TicketStore {
     /** Each event stores these columns of its ticket. */
     private static final String STATE =
             "category, title, place_id, place_text, status, level, office, assignee_id, remind_at, due_at, resolve_by, outcome, waiting_for, waiting_since, priority, tags, merged_into,"
-                    + " appointment_start, appointment_end, proposal_side, proposal_start, proposal_end, limit_at";
+                    + " appointment_start, appointment_end, proposal_side, proposal_start, proposal_end, limit_at, organisation_id";
 
     /** The values of {@link #STATE} in a given {@link Ticket}. */
     private static final String GIVEN_STATE = """
             ticket_category, ticket_title, ticket_place, ticket_place_text, ticket_status, assignment_level, assignment_office,
             assignment_assignee, assignment_remind_at, assignment_due_at, assignment_resolve_by, ticket_outcome, waiting_what,
             given.waiting_since, labels_priority, labels_tags, ticket_merged_into, given.appointment_start, given.appointment_end,
-            given.proposal_side, given.proposal_start, given.proposal_end, nullif(assignment_limit_at, assignment_resolve_by)""";
+            given.proposal_side, given.proposal_start, given.proposal_end, nullif(assignment_limit_at, assignment_resolve_by), assignment_organisation""";
 
     private static final Read<Reservation, Serials> RESERVE = new Read<>(
             Reservation.class,
@@ -40,17 +41,20 @@ class TicketStore {
             "select nextval('ticket_id_seq') as id, nextval('ticket_serial') as serial, given.token");
 
     private static final Write<Version> INSERT = Write.change(Version.class, """
-            insert into ticket (id, number, resident_id, summary, words, urgent, plate, bay, charger, version, opened_at, updated_at, %s)
+            insert into ticket (id, number, resident_id, summary, words, urgent, plate, bay, charger, version, opened_at, updated_at,
+                company_id, about_company, %s)
             overriding system value
             select ticket_id, ticket_number, ticket_resident, ticket_summary, ticket_words, ticket_urgent, parking_plate, parking_bay,
-                   parking_charger, ticket_version, ticket_opened_at, ticket_updated_at, %s from given""".formatted(STATE, GIVEN_STATE));
+                   parking_charger, ticket_version, ticket_opened_at, ticket_updated_at,
+                ticket_company, ticket_about_company, %s from given""".formatted(STATE, GIVEN_STATE));
 
     private static final Write<Version> UPDATE = Write.change(Version.class, """
             update ticket set (%s) = (%s), late_since = first_missed(ticket, ticket_updated_at),
                 accepted_at = coalesce(accepted_at, case when action = 'accept' then ticket_updated_at end),
                 resolved_at = case when action = 'resolve' then ticket_updated_at else resolved_at end,
                 plate = parking_plate, bay = parking_bay, charger = parking_charger,
-                summary = ticket_summary, gist = ticket_gist, urgent = ticket_urgent, version = ticket_version, updated_at = ticket_updated_at
+                summary = ticket_summary, gist = ticket_gist, urgent = ticket_urgent,
+                company_id = ticket_company, about_company = ticket_about_company, version = ticket_version, updated_at = ticket_updated_at
             from given where id = ticket_id""".formatted(STATE, GIVEN_STATE));
 
     private static final Write<Event> APPEND = Write.change(Event.class, """
@@ -73,6 +77,7 @@ class TicketStore {
             "insert into ticket_former_follower select ticket_id, resident_id from gone on conflict do nothing";
 
     private final Sql sql;
+    private final OrganisationRepository organisations;
     private final AtomicLong reservations = new AtomicLong();
 
     /** The token keeps concurrent reservations from sharing one result. */
@@ -156,8 +161,15 @@ class TicketStore {
                         null,
                         dispatched ? 2 : 1,
                         now,
-                        now))
+                        now,
+                        null,
+                        ticket.aboutCompany()))
+                .flatMap(this::withHolderNoted)
                 .delayUntil(opened -> sql.write(INSERT, new Version(opened, TicketAction.OPEN)));
+    }
+
+    Mono<Ticket> withHolderNoted(Ticket ticket) {
+        return organisations.current().map(ticket::withHolderNoted);
     }
 
     /** Adds a resident who does not follow the ticket yet. */

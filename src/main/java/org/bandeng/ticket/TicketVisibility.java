@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which tickets a staff member may see, and how much of each. Pages, searches, exports, pushes and chat replies all ask
- * this rule. Queries select the tickets that it {@link #covers} by {@code scope} and {@code staff}. Pure.
+ * this rule. Queries select the tickets that it {@link #covers} by {@code scope}, {@code staff} and {@link #firmCondition}. Pure.
  *
  * @param staff null if only the scope counts
  * @param scope always empty for a steward, who sees only assigned tickets
@@ -30,7 +30,7 @@ public record TicketVisibility(
     public static final TicketVisibility ALL = new TicketVisibility(null, Role.ADMIN, Scope.EVERYWHERE);
 
     public TicketVisibility {
-        scope = role == Role.STEWARD ? Scope.of(Set.of()) : scope;
+        scope = role == Role.STEWARD ? scope.within(Set.of()) : scope;
     }
 
     /** Creates a rule that knows neither the office's scripts nor its places. It is enough to select tickets. */
@@ -51,9 +51,12 @@ public record TicketVisibility(
         CONTACT
     }
 
-    /** Returns the level for a ticket. Its assignee needs everything, whatever their role and scope. */
+    /** Returns the level for a ticket. Its assignee needs everything, whatever their role and area. */
     public Access accessTo(Ticket ticket) {
-        if (staff != null && staff.equals(ticket.assignee())) {
+        if (isKeptFromFirm(ticket)) {
+            return Access.NONE;
+        }
+        if (isAssigneeOf(ticket)) {
             return Access.CONTACT;
         }
         if (!scope.contains(ticket.place())) {
@@ -65,6 +68,36 @@ public record TicketVisibility(
             case HANDLER -> Access.FULL;
             case DISPATCHER, ADMIN -> Access.CONTACT;
         };
+    }
+
+    private boolean isAssigneeOf(Ticket ticket) {
+        return staff != null && staff.equals(ticket.assignee());
+    }
+
+    /** A firm's people see what is or was with their company while it manages the place, emergencies, and their own jobs. */
+    private boolean isKeptFromFirm(Ticket ticket) {
+        Scope.Firm firm = scope.firm();
+        if (firm == null) {
+            return false;
+        }
+        if (firm.id().equals(ticket.company())) {
+            return ticket.place() != null && !firm.managed().contains(ticket.place());
+        }
+        return ticket.aboutCompany() || !(ticket.urgent() || isAssigneeOf(ticket));
+    }
+
+    /**
+     * Returns the SQL that does what {@link #isKeptFromFirm} does. It adds to the condition for the area, which already leaves out
+     * the places of other companies, except for the member's own jobs.
+     *
+     * @param ticket the name of the table in the query
+     */
+    public String firmCondition(String ticket) {
+        Scope.Firm firm = scope.firm();
+        return firm == null ? "true" : """
+      (not %1$s.about_company and case when %1$s.company_id = %2$d
+          then %1$s.assignee_id is distinct from %3$d or %1$s.place_id is null or organisation_at(%1$s.place_id) = %2$d
+          else %1$s.urgent or %1$s.assignee_id = %3$d end)""".formatted(ticket, firm.id().value(), staff == null ? 0 : staff.value());
     }
 
     /** A viewer helps nobody, so they need not know who may harm themselves or is being beaten. */
@@ -151,6 +184,13 @@ public record TicketVisibility(
     private static TicketEvent with(TicketEvent event, Ticket ticket, String note) {
         return new TicketEvent(
                 event.id(), event.action(), event.actor(), ticket, event.cause(), note, event.isPrivate());
+    }
+
+    /** Returns the outline for a former assignee. They keep the place that they knew, and do not learn of a complaint about their company. */
+    public static Ticket outlineSince(Ticket known, Ticket ticket) {
+        return outline(
+                ticket.aboutCompany() ? ticket.withCategory(known.category(), known.title()) : ticket,
+                known.placeText());
     }
 
     /**

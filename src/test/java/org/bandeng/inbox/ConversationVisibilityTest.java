@@ -134,6 +134,8 @@ class ConversationVisibilityTest {
                 null,
                 1,
                 at,
-                at);
+                at,
+                null,
+                false);
     }
 }

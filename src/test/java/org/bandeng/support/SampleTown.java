@@ -115,6 +115,8 @@ public final class SampleTown {
                 null,
                 1,
                 at("11-23 09:00"),
-                at("11-23 09:00"));
+                at("11-23 09:00"),
+                null,
+                false);
     }
 }

@@ -188,6 +188,8 @@ public final class SampleTickets {
                 null,
                 2,
                 noon,
-                noon);
+                noon,
+                null,
+                false);
     }
 }

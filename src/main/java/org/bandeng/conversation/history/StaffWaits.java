@@ -69,4 +69,13 @@ public class StaffWaits {
                 from resident r %s
                 where r.id = $1 and r.with_staff_since is not null and (reply.id is null or next.id <> $2)""".formatted(OPEN_REQUESTS, REPLY_AND_NEXT), resident, messageId));
     }
+
+    /** Returns the colleague who has replied last since the handover; empty if nobody has, or if the bot has the conversation. */
+    public Mono<StaffId> lastReplier(ResidentId resident) {
+        return sql.queryFirst(
+                StaffId.class,
+                "select reply.staff_id from resident r " + REPLY_AND_NEXT
+                        + "where r.id = $1 and reply.staff_id is not null",
+                resident);
+    }
 }

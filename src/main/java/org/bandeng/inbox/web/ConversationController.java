@@ -104,6 +104,7 @@ class ConversationController {
         ResidentId resident = new ResidentId(id);
         StaffId author = form.user().id();
         return resident(id)
+                .flatMap(found -> access.requireOwnConversation(form.user(), found))
                 .then(Mono.justOrEmpty(TicketNumber.parse(form.value("ticket"))))
                 .flatMap(tickets::byNumber)
                 .filter(ticket -> ticket.resident().equals(resident))
@@ -145,7 +146,10 @@ class ConversationController {
 
     @PostMapping("/inbox/residents/{id}/hand-back")
     Mono<String> handBack(@PathVariable long id, Form form) {
-        return resident(id).flatMap(resident -> replies.handBack(resident.id())).thenReturn(redirectBack(id, form));
+        return resident(id)
+                .delayUntil(resident -> access.requireOwnConversation(form.user(), resident))
+                .flatMap(resident -> replies.handBack(resident.id()))
+                .thenReturn(redirectBack(id, form));
     }
 
     /** Takes the conversation out of the queue. */
@@ -153,6 +157,7 @@ class ConversationController {
     Mono<String> complete(@PathVariable long id, Form form) {
         long seen = form.parsed("seen", Long::parseLong);
         return resident(id)
+                .delayUntil(resident -> access.requireOwnConversation(form.user(), resident))
                 .flatMap(resident -> completion.completeConversation(form.user(), resident.id(), seen))
                 .thenReturn(redirectBack(id, form));
     }

@@ -60,7 +60,7 @@ class InterpretationViews {
                 .toList();
         return corrections.messages(resident, ids).collectList().flatMap(messages -> {
             Mono<Set<String>> hidden =
-                    visibility.scope().isEverywhere() ? Mono.just(Set.of()) : hiddenTickets(user, messages);
+                    visibility.scope().isUnrestricted() ? Mono.just(Set.of()) : hiddenTickets(user, messages);
             Flux<Ticket> own = messages.stream()
                             .allMatch(message -> message.corrections().isEmpty() && !message.mayBeOtherMatter())
                     ? Flux.empty()

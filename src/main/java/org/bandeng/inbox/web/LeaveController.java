@@ -10,6 +10,7 @@ import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.LeaveRepository;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.Scope;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
@@ -31,7 +32,7 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** The page 请假. Everybody enters their own leave there, and dispatchers that of the colleagues in their area. */
+/** The page 请假. Everybody enters their own leave there, and dispatchers that of the colleagues in their area. A firm's dispatchers manage only its people. */
 @Controller
 @RequestMapping("/inbox/leave")
 @RequiredArgsConstructor
@@ -101,7 +102,17 @@ class LeaveController {
                 .flatMapMany(known -> staff.findActive()
                         .filter(member -> member.id().equals(user.id())
                                 || (user.isDispatcher()
+                                        && hasSameFirm(known.getT1(), member, known.getT2())
                                         && worksIn(known.getT1(), known.getT2().of(member.id()), known.getT3()))));
+    }
+
+    private static boolean hasSameFirm(Scope scope, StaffMember member, RoleAssignments roles) {
+        Scope.Firm firm = scope.firm();
+        return firm == null
+                || roles.organisations()
+                        .employerOf(member.id())
+                        .filter(employer -> employer.id().equals(firm.id()))
+                        .isPresent();
     }
 
     private static boolean worksIn(Scope scope, List<AreaRole> roles, PlaceDirectory directory) {

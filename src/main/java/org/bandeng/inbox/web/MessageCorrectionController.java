@@ -124,7 +124,7 @@ class MessageCorrectionController {
     @GetMapping("/inbox/corrections/turns.jsonl")
     Mono<ResponseEntity<Flux<String>>> export(@AuthenticationPrincipal StaffUser user) {
         return access.visibilityOf(user)
-                .filter(visibility -> visibility.scope().isEverywhere())
+                .filter(visibility -> visibility.scope().isUnrestricted())
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)))
                 .map(visibility -> ResponseEntity.ok()
                         .header(HttpHeaders.CONTENT_TYPE, "application/jsonl;charset=UTF-8")

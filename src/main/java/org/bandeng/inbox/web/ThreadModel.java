@@ -70,7 +70,7 @@ class ThreadModel {
 
     private Mono<Void> addPart(
             StaffUser user, TicketVisibility visibility, Resident resident, ConversationAccess.Part part, Model model) {
-        boolean everywhere = visibility.scope().isEverywhere();
+        boolean everywhere = visibility.scope().isUnrestricted();
         model.addAttribute("scoped", !everywhere)
                 .addAttribute(
                         "queued",

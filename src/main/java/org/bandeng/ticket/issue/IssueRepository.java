@@ -34,7 +34,7 @@ public class IssueRepository {
                         """
                         with recent as (
                             select t.id, t.issue_id, t.resident_id, t.open, t.opened_at,
-                                ($4 or t.place_id = any($5) or t.assignee_id = $6) is true as visible from ticket t
+                                (($4 or t.place_id = any($5) or t.assignee_id = $6) and %s) is true as visible from ticket t
                             where t.opened_at > $1 and t.issue_id is not null and t.status <> 'withdrawn'),
                         several as (
                             select issue_id, count(*) as reports, min(opened_at) as first, max(opened_at) as latest,
@@ -52,7 +52,7 @@ public class IssueRepository {
                                 sum(power(0.5, extract(epoch from ($2 - since)) / 604800)) as heat
                             from concerned group by issue_id)
                         select issue_id as id, reports as count, open, first as from, latest as to, h.people, h.heat::float8 as heat from several s join heat h using (issue_id)
-                        order by h.heat desc, s.issue_id desc limit $3""",
+                        order by h.heat desc, s.issue_id desc limit $3""".formatted(visibility.firmCondition("t")),
                         clock.instant().minus(MAX_AGE),
                         clock.instant(),
                         limit,

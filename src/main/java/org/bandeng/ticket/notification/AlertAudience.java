@@ -2,6 +2,7 @@ package org.bandeng.ticket.notification;
 
 import java.util.List;
 import java.util.function.Predicate;
+import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.ticket.Ticket;
@@ -22,6 +23,15 @@ final class AlertAudience {
      */
     record Colleague(StaffMember member, TicketVisibility visibility, boolean reachable) {
 
+        /** A company is not asked to staff what the community has. */
+        boolean answersFor(Ticket ticket) {
+            Scope.Firm firm = visibility.scope().firm();
+            return firm == null
+                    || (!ticket.aboutCompany()
+                            && (ticket.urgent()
+                                    || firm.id().equals(ticket.assignment().organisation())));
+        }
+
         boolean isHandler() {
             return member.role().isAtLeast(StaffMember.Role.HANDLER);
         }
@@ -32,7 +42,9 @@ final class AlertAudience {
      *
      * @param overdue whether the highest level has missed its deadline
      */
-    static List<Colleague> of(Ticket ticket, boolean overdue, List<Colleague> office) {
+    static List<Colleague> of(Ticket ticket, boolean overdue, List<Colleague> everybody) {
+        List<Colleague> office =
+                everybody.stream().filter(each -> each.answersFor(ticket)).toList();
         Predicate<Colleague> inScope = each -> each.visibility().covers(ticket);
         Predicate<Colleague> chosen;
         if (!ticket.urgent() || (!overdue && reachesHandler(office, inScope))) {
@@ -53,7 +65,8 @@ final class AlertAudience {
         boolean covered = reachesHandler(
                 present,
                 each -> each.member().role().isAtLeast(StaffMember.Role.DISPATCHER)
-                        && each.visibility().covers(ticket));
+                        && each.visibility().covers(ticket)
+                        && each.answersFor(ticket));
         return covered ? present : office;
     }
 

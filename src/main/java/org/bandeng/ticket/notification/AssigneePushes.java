@@ -99,8 +99,8 @@ class AssigneePushes {
         return send(member, notice, seen, ticket, event, wording, duplicate);
     }
 
-    /** Sends word of an emergency whose estate is in doubt, or has changed. Whoever may not see it gets its outline. */
-    Mono<Void> sendAboutEstate(StaffMember member, String notice, String wording, TicketEvent event) {
+    /** Sends word to somebody who must hear of a ticket, as of an emergency whose estate is in doubt. Whoever may not see it gets its outline. */
+    Mono<Void> sendAtLeastOutline(StaffMember member, String notice, String wording, TicketEvent event) {
         Ticket alarm = event.ticket();
         return send(
                 member,
@@ -213,7 +213,9 @@ class AssigneePushes {
     /** Somebody who has lost the ticket still reads what was said of their work, without names and numbers. */
     private static String note(Push push) {
         ChangeReason cause = push.event.cause();
-        if ((cause == ChangeReason.RATED || cause == ChangeReason.NOT_FIXED) && !push.visibility.covers(push.ticket)) {
+        if ((cause == ChangeReason.RATED || cause == ChangeReason.NOT_FIXED)
+                && !push.visibility.covers(push.ticket)
+                && !push.ticket.aboutCompany()) {
             return PersonalData.mask(push.event.note());
         }
         return showsNote(push) ? push.visibility.mask(push.ticket, push.event.note()) : "";

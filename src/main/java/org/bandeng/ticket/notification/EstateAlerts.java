@@ -96,7 +96,7 @@ class EstateAlerts {
                 .filter(id -> !id.equals(alarm.assignee()))
                 .concatMap(staff::find)
                 .concatMap(member ->
-                        pushes.sendAboutEstate(member, AssigneePushes.ALERTED, "work-estate-own", change.event()))
+                        pushes.sendAtLeastOutline(member, AssigneePushes.ALERTED, "work-estate-own", change.event()))
                 .then();
     }
 
@@ -120,7 +120,7 @@ class EstateAlerts {
                 .concatMap(member -> Mono.justOrEmpty(member.recipient())
                         .flatMap(reader ->
                                 deliveries.cancelFor(reader, alarm.id().value(), AssigneeNotifications.CALLS))
-                        .then(pushes.sendAboutEstate(
+                        .then(pushes.sendAtLeastOutline(
                                 member, AssigneePushes.PASSED_ON, "work-estate-other", change.event()))
                         .thenReturn(member.id()))
                 .collectList();
@@ -199,7 +199,7 @@ class EstateAlerts {
                 .map(StaffMember::id)
                 .collectList()
                 .flatMapMany(told -> members.filter(member -> !told.contains(member.id())))
-                .concatMap(member -> pushes.sendAboutEstate(member, AssigneePushes.ALERTED, wording, event))
+                .concatMap(member -> pushes.sendAtLeastOutline(member, AssigneePushes.ALERTED, wording, event))
                 .then();
     }
 

@@ -149,7 +149,7 @@ record NoticeValidity(Ticket then, Ticket now, @Nullable StaffId reader, Instant
         return stage(then) == stage(now)
                 && (!now.status().isOpen()
                         || (Objects.equals(then.assignee(), now.assignee())
-                                && then.office().equals(now.office())));
+                                && then.assignment().isWithOfficeOf(now.assignment())));
     }
 
     /** An acceptance stays true when the work starts, and a result when the ticket closes. */

@@ -22,7 +22,7 @@ class ResolverNotifications implements TicketListener {
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
-        if (event.cause() != ChangeReason.RATED || !ticket.status().isOpen()) {
+        if (event.cause() != ChangeReason.RATED || !ticket.status().isOpen() || ticket.aboutCompany()) {
             return Mono.empty();
         }
         return tickets.history(ticket)

@@ -223,14 +223,16 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
 
     /** The reporters know the office and the hour. That a shift has begun is not worth one of WeChat's few messages. */
     private boolean keepsPromise() {
-        return event.cause() == ChangeReason.ROUTED && before().office().equals(after().office()) && !movesDeadline();
+        return event.cause() == ChangeReason.ROUTED
+                && before().assignment().isWithOfficeOf(after().assignment())
+                && !movesDeadline();
     }
 
     private boolean isOfferedAnew() {
         return after().status() == TicketStatus.DISPATCHED
                 && (changesAssignee()
                         || !before().allows(ACCEPT)
-                        || !before().office().equals(after().office()));
+                        || !before().assignment().isWithOfficeOf(after().assignment()));
     }
 
     boolean movesDeadline() {

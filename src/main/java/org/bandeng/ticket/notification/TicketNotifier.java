@@ -18,6 +18,7 @@ class TicketNotifier implements TicketListener {
     private final TicketRepository tickets;
     private final TicketNotifications reporters;
     private final AssigneeNotifications staff;
+    private final CompanyNotifications company;
     private final AppointmentNotifications visits;
 
     @Override
@@ -27,6 +28,7 @@ class TicketNotifier implements TicketListener {
                 .map(previous -> new TicketChange(previous, event))
                 .delayUntil(reporters::send)
                 .delayUntil(staff::send)
+                .delayUntil(company::send)
                 .flatMap(change -> visits.send(new VisitChange(change)));
     }
 

@@ -73,7 +73,7 @@ public class TicketViewers {
                 .filter(earlier -> member.id().equals(earlier.assignee()))
                 .takeLast(1)
                 .next()
-                .map(known -> TicketVisibility.outline(ticket, known.placeText()));
+                .map(known -> TicketVisibility.outlineSince(known, ticket));
     }
 
     /** Returns the outline with the directory's name of the place, which has no room. */

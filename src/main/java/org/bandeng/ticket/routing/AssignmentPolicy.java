@@ -41,13 +41,25 @@ public record AssignmentPolicy(
             boolean urgent,
             boolean today,
             String summary,
-            @Nullable ResidentId reporter) {
+            @Nullable ResidentId reporter,
+            boolean aboutCompany) {
 
         /** The editor puts an added question behind this bar. Its words are the office's, and tell nothing about the trade. */
         private static final Pattern ADDED_QUESTION = Pattern.compile("｜[^｜：]*+：[^｜；]*+");
 
         public RoutingCriteria {
             summary = ADDED_QUESTION.matcher(summary).replaceAll("");
+        }
+
+        /** Creates the criteria of a request that is no complaint about the company. */
+        public RoutingCriteria(
+                String category,
+                @Nullable PlaceId place,
+                boolean urgent,
+                boolean today,
+                String summary,
+                @Nullable ResidentId reporter) {
+            this(category, place, urgent, today, summary, reporter, false);
         }
 
         /** Creates criteria that hold for any reporter. */
@@ -68,7 +80,8 @@ public record AssignmentPolicy(
                     ticket.urgent(),
                     ticket.isForToday(),
                     ticket.summary(),
-                    ticket.resident());
+                    ticket.resident(),
+                    ticket.aboutCompany());
         }
 
         boolean isReportedBy(StaffMember member) {
@@ -76,11 +89,16 @@ public record AssignmentPolicy(
         }
 
         RequestKind kind() {
-            return RequestKind.of(category, summary);
+            RequestKind kind = RequestKind.of(category, summary);
+            return aboutCompany && kind.isWrongBill() ? RequestKind.COMPLAINT : kind;
+        }
+
+        boolean countsAsEmergency() {
+            return urgent && !today;
         }
 
         RoutingCriteria asPressing() {
-            return new RoutingCriteria(category, place, true, true, summary, reporter);
+            return new RoutingCriteria(category, place, true, true, summary, reporter, aboutCompany);
         }
 
         boolean countsElapsedTime() {
@@ -104,9 +122,30 @@ public record AssignmentPolicy(
     /** Returns the assignment to the community's dispatchers, which applies until the ticket is dispatched. */
     public Assignment atDispatchers(RoutingCriteria criteria) {
         Routing.Limits limits = rules().elapsedLimits(criteria).orElse(rules().usualLimits(Level.COMMUNITY, criteria));
-        Assignment assignment =
-                new Assignment(Level.COMMUNITY, rules().office(Level.COMMUNITY, criteria), null, null, null, null);
+        Assignment assignment = holders().at(Level.COMMUNITY, criteria, null);
         return deadlinesFor(criteria).assigned(assignment, limits, criteria.countsElapsedTime(), now);
+    }
+
+    /** Returns an assignment without deadlines, at the community of a place. */
+    public Assignment atCommunity(@Nullable PlaceId place, StaffId assignee) {
+        return holders().at(Level.COMMUNITY, new RoutingCriteria("other", place, false), assignee);
+    }
+
+    /**
+     * Returns whether a request is kept from the company. Nothing is if the company runs the installation.
+     *
+     * @param meant whether somebody has said that it is more than a wrong bill
+     */
+    public boolean isComplaint(String category, String summary, boolean meant) {
+        return !roles.organisations().isRunByCompany()
+                && category.equals(RequestKind.ABOUT_COMPANY)
+                && (meant || !RequestKind.isOnlyBill(summary));
+    }
+
+    /** Returns the assignment at the office of the request's place, whatever the rules say. */
+    public Optional<RoutingDecision> atCompound(RoutingCriteria criteria) {
+        return atLevel(Level.COMPOUND, criteria, Set.of())
+                .map(assignment -> new RoutingDecision(assignment, ChangeReason.ROUTED));
     }
 
     /** Returns the assignment under the routing rules, or empty if no rule matches. */
@@ -132,7 +171,7 @@ public record AssignmentPolicy(
                         deadlinesFor(criteria).assigned(assignment, routing().today(criteria.category()), true, now));
     }
 
-    /** Emergencies go to the property company's people, who must not get a complaint about their own company. */
+    /** Emergencies go to the property company's people, who must not get a complaint about their own company, or a personal matter. */
     private RoutingCriteria pressing(RoutingCriteria criteria) {
         return rules().staysWithCommunity(criteria) ? criteria : criteria.asPressing();
     }
@@ -260,11 +299,13 @@ public record AssignmentPolicy(
                     .or(() -> above(which, criteria))
                     .orElseGet(() -> atDispatchers(criteria));
         }
-        String office = same && which != Level.BUILDING ? ticket.office() : rules().office(which, criteria);
+        Assignment holder = same && which != Level.BUILDING && !holders().isMisplaced(ticket)
+                ? ticket.assignment().withAssignee(assignee)
+                : holders().at(which, criteria, assignee);
         Instant resolveBy = same ? ticket.assignment().limitAt() : null;
         return deadlinesFor(criteria)
                 .reassigned(
-                        new Assignment(which, office, assignee, null, null, resolveBy),
+                        holder.withDeadlines(null, null, resolveBy),
                         rules().limits(which, criteria),
                         criteria.countsElapsedTime(),
                         now);
@@ -277,13 +318,9 @@ public record AssignmentPolicy(
         return Optional.ofNullable(assignee)
                 .filter(any -> chosen.level() == ticket.level())
                 .flatMap(person -> rules().otherLevelOf(person, ticket.level(), criteria))
-                .map(own -> new Assignment(
-                        own,
-                        rules().office(own, criteria),
-                        assignee,
-                        chosen.remindAt(),
-                        chosen.dueAt(),
-                        chosen.limitAt()))
+                .map(own -> holders()
+                        .at(own, criteria, assignee)
+                        .withDeadlines(chosen.remindAt(), chosen.dueAt(), chosen.limitAt()))
                 .orElse(chosen);
     }
 
@@ -316,6 +353,7 @@ public record AssignmentPolicy(
                 ? roles.roles().stream().map(AreaRole::holder).filter(StaffMember::isReachable)
                 : Stream.empty();
         return Stream.concat(roles.staffCovering(place, directory).stream(), others)
+                .filter(member -> !holders().wouldReachAccused(ticket, null, member.id()))
                 .distinct()
                 .toList();
     }
@@ -349,13 +387,13 @@ public record AssignmentPolicy(
         StaffId assignee = assigneeAt(level, criteria, asked).orElse(null);
         boolean hasOffice = level != Level.BUILDING
                 && (level != Level.COMPOUND
-                        || place != null && !place.office().isEmpty()
-                        || !routing().settingsOf(level).office().isEmpty());
+                        || (!criteria.aboutCompany()
+                                && ((place != null && !place.office().isEmpty())
+                                        || !routing().settingsOf(level).office().isEmpty())));
         if (assignee == null && !hasOffice) {
             return Optional.empty();
         }
-        Assignment assignment =
-                new Assignment(level, rules().officeOf(assignee, level, criteria), assignee, null, null, null);
+        Assignment assignment = holders().at(level, criteria, assignee);
         return Optional.of(deadlinesFor(criteria)
                 .assigned(assignment, rules().limits(level, criteria), criteria.countsElapsedTime(), now));
     }
@@ -364,12 +402,13 @@ public record AssignmentPolicy(
         Place place = rules().place(criteria);
         Reach reach = rules().reach(level, criteria);
         // The nearest person drops everything for an emergency, however much it is.
-        boolean emergency = criteria.urgent() && !criteria.today();
+        boolean emergency = criteria.countsAsEmergency();
         return rules().titles(level, criteria, reach).stream()
                 .map(equals -> roles.onDutyFor(equals, reach, place, directory, deadlines.calendar(), local()).stream()
                         // A colleague who raises an alarm may need help, so they are not sent to it.
                         .filter(member -> !(emergency && criteria.isReportedBy(member)))
                         .map(StaffMember::id)
+                        .filter(person -> holders().mayBeAsked(person, level, criteria))
                         .toList())
                 .flatMap(onDuty -> (emergency
                                 ? onDuty
@@ -377,6 +416,10 @@ public record AssignmentPolicy(
                         .stream())
                 .filter(each -> !asked.contains(each))
                 .findFirst();
+    }
+
+    public Holders holders() {
+        return rules().holders();
     }
 
     Responsibilities rules() {

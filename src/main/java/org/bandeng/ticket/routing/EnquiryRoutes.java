@@ -23,6 +23,8 @@ public final class EnquiryRoutes {
 
     public static final String CATEGORY = "policy-question";
 
+    private static final Set<String> ABOUT_NO_PLACE = Set.of(CATEGORY, RequestKind.ABOUT_COMPANY, "praise", "other");
+
     private EnquiryRoutes() {}
 
     static boolean appliesTo(RoutingCriteria criteria) {
@@ -33,13 +35,17 @@ public final class EnquiryRoutes {
         return FeeDispute.isIn(criteria.category(), criteria.summary());
     }
 
-    /** Returns the route to the property office, unless the office has chosen another level or a role for questions. */
-    static Optional<Routing.Route> forProperty(RoutingCriteria criteria, Optional<Routing.Route> written) {
+    /** Returns the route to the property office, unless the office has chosen another level or a role. */
+    static Optional<Routing.Route> toCompound(Optional<Routing.Route> written) {
 
         Routing.Limits limits = written.map(Routing.Route::limits).orElse(null);
-        return criteria.category().equals(CATEGORY) && isForProperty(criteria) && !isOverruledBy(written)
+        return !isOverruledBy(written)
                 ? Optional.of(new Routing.Route(Set.of(), Set.of(), null, null, Level.COMPOUND, "", limits))
                 : Optional.empty();
+    }
+
+    static boolean isQuestionForProperty(RoutingCriteria criteria) {
+        return criteria.category().equals(CATEGORY) && isForProperty(criteria);
     }
 
     static boolean isOverruledBy(Optional<Routing.Route> written) {
@@ -61,12 +67,16 @@ public final class EnquiryRoutes {
                 : Optional.empty();
     }
 
-    /** Returns the compound of a question for the property office. Staff with an area see no ticket without a place. */
+    /**
+     * Returns the compound of a request that names no place: a question for the property office, or among several estates whatever goes to
+     * the community. Staff with an area see no ticket without a place.
+     */
     public static Optional<Place> compoundAsked(
             String category, String summary, @Nullable Place home, PlaceDirectory directory) {
         RoutingCriteria criteria = new RoutingCriteria(category, null, false, false, summary);
         return Optional.ofNullable(home)
-                .filter(any -> isForProperty(criteria))
+                .filter(any ->
+                        isForProperty(criteria) || (directory.hasSeveralEstates() && ABOUT_NO_PLACE.contains(category)))
                 .map(directory::compoundOf)
                 .or(() -> assumedPlace(criteria, directory).filter(any -> !directory.hasSeveralEstates()));
     }

@@ -49,6 +49,18 @@ public record RequestKind(String id, @Nullable Predicate<String> words, Level le
 
     private static final String BILLING = "多[扣收算交缴]|[扣收算交缴]错|重复[扣收交缴]|[扣收交缴]了两|账单|[发开]票|收据|退[费款]|押金";
 
+    /** Whoever accuses, names a superior or turns to the community disputes more than a bill. */
+    private static final Pattern BEYOND_A_BILL = Pattern.compile("投诉|举报|经理|主任|社区|居委");
+
+    /** The category of everything about the property company. */
+    public static final String ABOUT_COMPANY = "property-mgmt";
+
+    private static final RequestKind ABOUT_ITS_STAFF =
+            part("property-mgmt/staff", ABOUT_STAFF, Level.COMMUNITY, MANAGER);
+    private static final RequestKind WRONG_BILL =
+            part("property-mgmt/fees", BILLING, Level.COMMUNITY, CASHIER, RECEPTION, MANAGER);
+    static final RequestKind COMPLAINT = whole(ABOUT_COMPANY);
+
     /** A fire or a casualty needs whoever is nearest, whatever has caused it. */
     private static final Pattern RESCUE = Pattern.compile("[着起失明]火|火[灾苗]|[冒浓黑]烟|烧[起着]|自燃|爆炸|[晕昏]|[摔跌]倒|倒[地在]|流血|中毒");
 
@@ -88,9 +100,9 @@ public record RequestKind(String id, @Nullable Predicate<String> words, Level le
             whole("noise", GUARD),
             part("pets/mess", "屎|粪|尿|[大小便]便|排泄", Level.BUILDING, CLEANER),
             whole("pets", GUARD),
-            part("property-mgmt/staff", ABOUT_STAFF, Level.COMMUNITY, MANAGER),
-            part("property-mgmt/fees", BILLING, Level.COMMUNITY, CASHIER, RECEPTION, MANAGER),
-            whole("property-mgmt"),
+            ABOUT_ITS_STAFF,
+            WRONG_BILL,
+            COMPLAINT,
             new RequestKind("neighbour-dispute", null, Level.BUILDING, List.of(MEDIATOR)),
             new RequestKind("illegal-building", null, Level.COMMUNITY, List.of(INSPECTOR, GRID_WORKER)),
             PROPERTY_ENQUIRY,
@@ -131,6 +143,20 @@ public record RequestKind(String id, @Nullable Predicate<String> words, Level le
                 .filter(kind -> kind.words == null || kind.words.test(summary))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Returns whether words about the company dispute a bill and nothing else. */
+    static boolean isOnlyBill(String summary) {
+        return of(ABOUT_COMPANY, summary).isWrongBill()
+                && !BEYOND_A_BILL.matcher(summary).find();
+    }
+
+    boolean isWrongBill() {
+        return id.equals(WRONG_BILL.id);
+    }
+
+    boolean isAboutStaff() {
+        return id.equals(ABOUT_ITS_STAFF.id);
     }
 
     /** Returns the row for an emergency in this kind. The ordinary row may name people who cannot help in one. */

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.community.AreaRole;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.RoleAssignments;
@@ -25,29 +24,42 @@ record Responsibilities(
         String communityOffice,
         LocalDateTime now) {
 
-    /** The offices up to the community read the inbox. The street does only if somebody has its role. */
+    Holders holders() {
+        return new Holders(this);
+    }
+
+    /** The offices up to the community read the inbox. The street does only if somebody has its role, or if it runs the installation. */
     boolean hasPeople(Level level, RoutingCriteria criteria) {
-        return level != Level.STREET || peopleAt(level, criteria).findAny().isPresent();
+        return level != Level.STREET
+                || holders().hasTownAbove(criteria)
+                || peopleAt(level, criteria).findAny().isPresent();
     }
 
     Stream<StaffId> peopleAt(Level level, RoutingCriteria criteria) {
         Reach reach = reach(level, criteria);
         return titles(level, criteria, reach).stream()
                 .flatMap(List::stream)
-                .flatMap(title -> roles.holdersAt(title, reach, place(criteria), directory));
+                .flatMap(title -> roles.holdersAt(title, reach, place(criteria), directory))
+                .filter(person -> holders().mayBeAsked(person, level, criteria));
     }
 
-    /** Returns the level for which a person works, if their titles tell one and they are not asked at the present level anyway. */
+    /** Returns the level for which a person works, if their employer or else their titles tell one, and they are not asked at the present level anyway. */
     Optional<Level> otherLevelOf(StaffId person, Level present, RoutingCriteria criteria) {
+        Optional<Level> own = roles.organisations().employerOf(person).isEmpty()
+                        || roles.organisations().isRunByCompany()
+                ? levelByTitles(person)
+                : holders().levelByEmployer(person, place(criteria));
+        return own.filter(level -> level != present && routing().levels().containsKey(level))
+                .filter(level -> !(criteria.aboutCompany() && level == Level.COMPOUND))
+                .filter(level -> peopleAt(present, criteria).noneMatch(person::equals));
+    }
+
+    Optional<Level> levelByTitles(StaffId person) {
         TradePolicy trades = TradePolicy.anywhere(routing(), roles);
         Set<Level> levels = roles.of(person).stream()
                 .flatMap(role -> trades.levelOf(role.role()).stream())
                 .collect(Collectors.toSet());
-        return levels.size() != 1
-                        || levels.contains(present)
-                        || peopleAt(present, criteria).anyMatch(person::equals)
-                ? Optional.empty()
-                : levels.stream().findFirst().filter(routing().levels()::containsKey);
+        return levels.stream().findFirst().filter(only -> levels.size() == 1);
     }
 
     Reach reach(Level level, RoutingCriteria criteria) {
@@ -57,12 +69,19 @@ record Responsibilities(
         return TradePolicy.isPackaged(level, role(level, criteria)) ? Reach.COMPOUND : Reach.OWN_AREA;
     }
 
-    /** Returns whether a request is about the property company, and no rule of the office gives it to a lower level. */
+    /**
+     * Returns whether a request is about the property company, or is no kind of job and so may be a personal matter. It stays with the community,
+     * unless it is no complaint and a rule of the office gives it to a lower level.
+     */
     boolean staysWithCommunity(RoutingCriteria criteria) {
         boolean aboutCompany = criteria.category().equals("property-mgmt")
                 || (criteria.category().equals(EnquiryRoutes.CATEGORY)
                         && criteria.summary().contains("物业"));
-        return aboutCompany && levelsOf(criteria, Level.COMMUNITY).allMatch(Level.COMMUNITY::equals);
+        boolean personal = Set.of("other", EnquiryRoutes.CATEGORY).contains(criteria.category())
+                && roles.organisations().companyAt(place(criteria)).isPresent();
+        return criteria.aboutCompany()
+                || ((aboutCompany || personal)
+                        && levelsOf(criteria, Level.COMMUNITY).allMatch(Level.COMMUNITY::equals));
     }
 
     /** Returns the levels from that of the rule up to the given one. */
@@ -82,6 +101,20 @@ record Responsibilities(
         Place place = place(criteria);
         TradePolicy trades = new TradePolicy(routing(), roles, title -> roles.isHeldAt(title, reach, place, directory));
         Optional<Routing.Route> rule = route(criteria).filter(route -> route.level() == level);
+        if (holders().isCompanyBusiness(criteria)
+                && (level == Level.COMPOUND || rule.isEmpty())
+                && !criteria.urgent()) {
+            return level == Level.COMPOUND
+                    ? trades.forCompany(
+                            criteria.kind(), rule.map(Routing.Route::role).orElse(""))
+                    : trades.usual(RequestKind.COMPLAINT, level, "");
+        }
+        return titlesByRule(level, criteria, trades, rule, reach);
+    }
+
+    private List<List<String>> titlesByRule(
+            Level level, RoutingCriteria criteria, TradePolicy trades, Optional<Routing.Route> rule, Reach reach) {
+        Place place = place(criteria);
         String role = rule.map(Routing.Route::role).orElse("");
         // The compound's own role is that of the repairers, who answer no questions.
         boolean enquiry =
@@ -116,18 +149,6 @@ record Responsibilities(
                             .flatMap(title -> roles.holdersAt(title, reach, place(criteria), directory));
                 })
                 .collect(Collectors.toSet());
-    }
-
-    /** A building has no office, so residents hear the assignee's own title. */
-    String officeOf(@Nullable StaffId assignee, Level level, RoutingCriteria criteria) {
-        String office = office(level, criteria);
-        if (assignee == null
-                || level != Level.BUILDING
-                || !routing().settingsOf(level).office().isEmpty()) {
-            return office;
-        }
-        List<String> titles = roles.of(assignee).stream().map(AreaRole::role).toList();
-        return titles.contains(office) ? office : titles.get(0);
     }
 
     private String role(Level level, RoutingCriteria criteria) {
@@ -170,32 +191,23 @@ record Responsibilities(
                         criteria.urgent(),
                         deadlines.calendar().isOpen(now))
                 .or(() -> routing().routeByTrade(criteria.kind()));
-        return EnquiryRoutes.forProperty(criteria, written)
-                .filter(any -> hasPropertyOffice(criteria))
+        return EnquiryRoutes.toCompound(written)
+                .filter(any -> holders().isCompanyBusiness(criteria)
+                        || (EnquiryRoutes.isQuestionForProperty(criteria) && hasPropertyOffice(criteria)))
                 .or(() -> written);
     }
 
     /** A list of buildings often names no office, but then the staff sheet shows that there is one. */
     private boolean hasPropertyOffice(RoutingCriteria criteria) {
-        return !office(Level.COMPOUND, criteria).equals(communityOffice)
+        return !holders()
+                        .at(Level.COMPOUND, criteria, null)
+                        .isWithOfficeOf(holders().at(Level.COMMUNITY, criteria, null))
                 || !new TradePolicy(
                                 routing(),
                                 roles,
                                 title -> roles.isHeldAt(title, Reach.OWN_AREA, place(criteria), directory))
                         .forEnquiry()
                         .isEmpty();
-    }
-
-    String office(Level level, RoutingCriteria criteria) {
-        Routing.LevelSettings levelSettings = routing().settingsOf(level);
-        Place place = place(criteria);
-        String fallback =
-                switch (level) {
-                    case BUILDING -> role(level, criteria).isEmpty() ? communityOffice : role(level, criteria);
-                    case COMPOUND -> place == null || place.office().isEmpty() ? communityOffice : place.office();
-                    case COMMUNITY, STREET -> communityOffice;
-                };
-        return levelSettings.office().isEmpty() ? fallback : levelSettings.office();
     }
 
     @Nullable Place place(RoutingCriteria criteria) {

@@ -33,7 +33,8 @@ public final class TradeChoice {
         this.policy = policy;
         this.roles = policy.roles();
         this.directory = policy.directory();
-        this.criteria = new RoutingCriteria(request.category(), request.place(), false, false, request.summary());
+        this.criteria = new RoutingCriteria(
+                request.category(), request.place(), false, false, request.summary(), null, request.aboutCompany());
         this.place = policy.rules().place(criteria);
         this.person = person;
     }

@@ -82,7 +82,9 @@ record TradePolicy(Routing routing, RoleAssignments roles, Predicate<String> hel
         if (!packaged && !Trade.of(role).contains(REPAIRER)) {
             return titlesOf(List.copyOf(Trade.of(role)));
         }
-        List<List<String>> skilled = kind.level() == level ? titlesOf(kind.trades()) : List.of();
+        // A complaint about a company's people goes to their manager only if nobody stands above the company.
+        boolean accused = kind.isAboutStaff() && !roles.organisations().isRunByCompany();
+        List<List<String>> skilled = kind.level() == level && !accused ? titlesOf(kind.trades()) : List.of();
         return switch (level) {
             case BUILDING -> join(join(named, skilled), titlesOf(List.of(STEWARD, GRID_WORKER)));
             case COMPOUND -> skilled.isEmpty() ? substitutes(named) : skilled;
@@ -120,6 +122,16 @@ record TradePolicy(Routing routing, RoleAssignments roles, Predicate<String> hel
         boolean ofCompany = title.equals(routing.settingsOf(Level.COMPOUND).role())
                 || (!title.contains("社区") && trades.stream().anyMatch(trade -> trade != Trade.INSPECTOR));
         return ofCompany ? Optional.of(Level.COMPOUND) : Optional.empty();
+    }
+
+    /** Returns who at a company answers for a bill, or for a complaint that the community has handed over. */
+    List<List<String>> forCompany(RequestKind kind, String roleOfRule) {
+        if (held.test(roleOfRule)) {
+            return List.of(List.of(roleOfRule));
+        }
+        return kind.isWrongBill()
+                ? chosenFor(kind).orElseGet(() -> titlesOf(kind.trades()))
+                : titlesOf(List.of(MANAGER));
     }
 
     /** Returns who answers a question to the property office. */

@@ -14,8 +14,10 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Scope;
+import org.bandeng.community.StaffMember;
 import org.bandeng.data.SqlParameters;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketVisibility;
 
 /**
  * The rows that statistics look at.
@@ -46,10 +48,11 @@ public record Selection(
 
     /** Returns the SQL condition for a row of a {@link FigureSource}. */
     String condition() {
+        String firm = new TicketVisibility(null, StaffMember.Role.VIEWER, scope).firmCondition("t");
         return only.keySet().stream()
                 .sorted()
                 .map(dimension -> " and %s = any(:only_%s)".formatted(dimension.key(), dimension.code()))
-                .collect(Collectors.joining("", "(:everywhere or t.place_id = any(:seen))", ""));
+                .collect(Collectors.joining("", "(:everywhere or t.place_id = any(:seen)) and " + firm, ""));
     }
 
     SqlParameters parameters(Instant now) {

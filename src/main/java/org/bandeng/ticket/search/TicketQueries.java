@@ -342,6 +342,9 @@ public class TicketQueries {
     /** Restricts the query to the user's scope plus the tickets assigned to them. */
     private static void addVisibilityCondition(
             TicketVisibility visibility, List<String> conditions, SqlParameters values) {
+        if (visibility.scope().firm() != null) {
+            conditions.add(visibility.firmCondition("ticket"));
+        }
         if (visibility.scope().isEverywhere()) {
             return;
         }

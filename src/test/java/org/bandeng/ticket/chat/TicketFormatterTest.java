@@ -121,6 +121,8 @@ class TicketFormatterTest {
                 null,
                 1,
                 opened,
-                opened);
+                opened,
+                null,
+                false);
     }
 }

@@ -26,7 +26,7 @@ class StaffPushKindsTest {
         "work-estate-unknown", "work-estate-presumed", "work-estate-possible", "work-estate-own", "work-estate-other"
     };
 
-    /** A new kind of push needs a case in StaffPushesIT, JobTalkIT, NewsForStaffIT, BlockedCarIT, LeaveIT, WaitsIT, DangerQuestionIT, EstateAlarmsIT or DeliveredKnowledgeIT. */
+    /** A new kind of push needs a case in StaffPushesIT, JobTalkIT, NewsForStaffIT, BlockedCarIT, LeaveIT, WaitsIT, DangerQuestionIT, EstateAlarmsIT, TicketHoldersIT or DeliveredKnowledgeIT. */
     @Test
     void noKindOfPushIsLeftOut() {
         assertThat(pushesBeside(ABOUT_A_VISIT, ABOUT_AN_ESTATE))
@@ -54,6 +54,7 @@ class StaffPushKindsTest {
                         "work-details",
                         "work-number",
                         "work-returned",
+                        "work-gone-up",
                         "work-merged-in",
                         "work-unmerged",
                         "work-unfollowed",

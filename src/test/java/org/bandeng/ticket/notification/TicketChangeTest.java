@@ -126,6 +126,8 @@ class TicketChangeTest {
                 words.contains("offer") || words.contains("wanted") ? Proposal.of(side, TOMORROW) : null,
                 5,
                 NOW,
-                NOW);
+                NOW,
+                null,
+                false);
     }
 }

@@ -97,7 +97,9 @@ class CalendarChangeTest {
                 null,
                 1,
                 at("23T16:00"),
-                at("23T16:00"));
+                at("23T16:00"),
+                null,
+                false);
         return List.of(new TicketEvent(EVENT, TicketAction.DISPATCH, Actor.SYSTEM, ticket, null, "", false));
     }
 

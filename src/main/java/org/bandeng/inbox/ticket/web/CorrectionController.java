@@ -64,7 +64,9 @@ class CorrectionController {
                         category,
                         corrections.titleOf(category),
                         form.user().id())
-                .map(TicketController::redirectTo);
+                .filterWhen(ticket -> access.canSeeTicket(form.user(), number.toString()))
+                .map(TicketController::redirectTo)
+                .defaultIfEmpty("redirect:/inbox");
     }
 
     @PostMapping("/inbox/tickets/{number}/place")
@@ -182,7 +184,7 @@ class CorrectionController {
         model.addAttribute("turns", learnedTurns.visibleTo(user))
                 .addAttribute("exportable", access.visibilityOf(user).map(visibility -> visibility
                         .scope()
-                        .isEverywhere()));
+                        .isUnrestricted()));
         return "inbox/corrections";
     }
 

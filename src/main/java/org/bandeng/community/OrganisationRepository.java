@@ -6,6 +6,7 @@ import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.community.settings.Office;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.data.Sql;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
@@ -26,6 +27,19 @@ public class OrganisationRepository {
 
     public Mono<Organisations> current() {
         return current;
+    }
+
+    /** Returns the telephone of the office that runs the installation; empty if it is unknown. */
+    public String ownPhone() {
+        return office.facts().get(office.facts().own().phone());
+    }
+
+    /** Returns in whose name a colleague writes to residents; an empty text if it is simply the community. */
+    public Mono<String> senderOf(@Nullable StaffId author) {
+        return current.map(all -> all.employerOf(author)
+                .or(() -> all.own().filter(own -> all.isRunByCompany()))
+                .map(Organisation::name)
+                .orElse(""));
     }
 
     private record Link(long id, long organisation) {}

@@ -14,7 +14,7 @@ public record Navigation(String page) {
 
     private static final List<Group> GROUPS = List.of(
             new Group("opening", List.of("setup", "qr")),
-            new Group("people", List.of("staff", "directory", "leave")),
+            new Group("people", List.of("staff", "directory", "organisations", "leave")),
             new Group("work", List.of("routing", "hours", "today")),
             new Group("bot", List.of("faq", "dialogs", "corrections")),
             new Group("system", List.of("services", "api", "audit", "account")));
@@ -33,6 +33,7 @@ public record Navigation(String page) {
     private static final Map<String, List<String>> MANUAL = Map.ofEntries(
             Map.entry("opening", List.of("setup", "wechat", "qr", "settings")),
             Map.entry("people", List.of("staff", "directory")),
+            Map.entry("organisations", List.of("organisations")),
             Map.entry("routing", List.of("routing", "rules", "hours", "today")),
             Map.entry("phone-report", List.of("report")),
             Map.entry("leave", List.of("leave")),

@@ -245,6 +245,7 @@ class MishapsIT extends TownStories {
                 "/inbox/activities",
                 "/inbox/visits",
                 "/inbox/documents",
+                "/inbox/organisations",
                 "/inbox/directory/places")) {
             for (Element form : page(page)
                     .select(

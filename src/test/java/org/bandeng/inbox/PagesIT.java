@@ -96,6 +96,7 @@ class PagesIT {
         pages.put("documents", "/inbox/documents");
         pages.put("staff", "/inbox/staff");
         pages.put("directory", "/inbox/directory");
+        pages.put("organisations", "/inbox/organisations");
         pages.put("settings", "/inbox/settings");
         pages.put("manual", "/inbox/manual");
         pages.put("announcements", "/inbox/announcements");

@@ -157,6 +157,7 @@ class MessageKeysTest {
             spreadsheet.{code},             spreadsheet.UnreadableSpreadsheetException$Reason
             status.{code},                  ticket.TicketStatus
             task.{code},                    ticket.TicketTask$Kind
+            organisations.kind.{code},      community.Organisation$Kind
             task.{code}.result,             ticket.TicketTask$Kind
             topic.stage.{code},             topic.web.Stage
             topic.status.{name},            topic.Topic$Status

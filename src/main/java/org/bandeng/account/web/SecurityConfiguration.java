@@ -187,6 +187,7 @@ class SecurityConfiguration {
                         .pathMatchers(
                                 "/inbox/staff/**",
                                 "/inbox/directory/**",
+                                "/inbox/organisations/**",
                                 "/inbox/households/**",
                                 "/inbox/wechat/**",
                                 "/inbox/services/**",

@@ -53,7 +53,7 @@ class PlaceStore {
                         update place t set former_names = t.former_names || s.former_names || s.aliases || s.name,
                             office = coalesce(t.office, s.office), grid_id = coalesce(t.grid_id, s.grid_id),
                             longitude = coalesce(t.longitude, s.longitude), latitude = coalesce(t.latitude, s.latitude),
-                            retired = t.retired and s.retired
+                            community_id = coalesce(t.community_id, s.community_id), retired = t.retired and s.retired
                         from place s where s.id = $1 and t.id = $2""", source, target)
                 .then(sql.execute("update place set parent_id = $2 where parent_id = $1 and merged", source, target))
                 .then(sql.execute(

@@ -8,11 +8,16 @@ import org.bandeng.account.LoginThrottle;
 import org.bandeng.account.PasswordPolicy;
 import org.bandeng.account.StaffUser;
 import org.bandeng.community.AreaRoleRepository;
+import org.bandeng.community.Organisation;
+import org.bandeng.community.OrganisationId;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.data.ValidationException;
+import org.bandeng.directory.editor.OrganisationEditor;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.inbox.account.web.PasswordService;
 import org.jspecify.annotations.Nullable;
@@ -47,11 +52,14 @@ class StaffAccountController {
     private final StaffController people;
     private final AreaRoleRepository areaRoles;
     private final TicketActions ticketActions;
+    private final OrganisationRepository organisations;
+    private final OrganisationEditor organisationEditor;
 
     /**
      * The form for creating an account.
      *
      * @param person the id of the colleague who gets it, or {@code new} for a namesake; without it, the name decides
+     * @param employer an organisation's id; without it, a colleague keeps their employer
      */
     record NewAccount(
             @Nullable String username,
@@ -59,7 +67,8 @@ class StaffAccountController {
             @Nullable String password,
             @Nullable String role,
             @Nullable String scope,
-            @Nullable String person) {
+            @Nullable String person,
+            @Nullable String employer) {
 
         boolean isFor(StaffMember member) {
             return member.username().isEmpty()
@@ -83,8 +92,20 @@ class StaffAccountController {
         }
     }
 
-    /** The form for an account's role and scope. */
-    record Rights(@Nullable String role, @Nullable String scope) {
+    /**
+     * The form for an account's role, scope and employer.
+     *
+     * @param employer an organisation's id; empty for none, and null for no change
+     */
+    record Rights(
+            @Nullable String role,
+            @Nullable String scope,
+            @Nullable String employer) {
+
+        @Nullable OrganisationId employerId() {
+            ValidationException.require(employer == null || employer.matches("[0-9]{0,18}"), "changed", "employer");
+            return employer == null || employer.isEmpty() ? null : new OrganisationId(Long.parseLong(employer));
+        }
 
         StaffMember.Role requestedRole() {
             return Stream.of(StaffMember.Role.values())
@@ -119,7 +140,7 @@ class StaffAccountController {
     @PostMapping("/inbox/staff")
     Mono<String> add(@ModelAttribute NewAccount form, ServerWebExchange exchange, Model model) {
 
-        Rights rights = new Rights(form.role(), form.scope());
+        Rights rights = new Rights(form.role(), form.scope(), "".equals(form.employer()) ? null : form.employer());
         AuditLog.setDetail(exchange, "%s: %s".formatted(form.username(), rights.describe()));
         if (!form.isComplete()) {
             return refuse("incomplete", form, exchange, model);
@@ -132,7 +153,8 @@ class StaffAccountController {
                 .flatMap(unknown -> unknown.isEmpty()
                         ? addUnlessAmbiguous(form, rights, exchange, model)
                         : refuse("unknown", form, exchange, model))
-                .onErrorResume(DuplicateKeyException.class, taken -> refuse("taken", form, exchange, model));
+                .onErrorResume(DuplicateKeyException.class, taken -> refuse("taken", form, exchange, model))
+                .onErrorResume(ValidationException.class, broken -> refuse(broken.code(), form, exchange, model));
     }
 
     private Mono<String> refuse(String why, NewAccount form, ServerWebExchange exchange, Model model) {
@@ -147,11 +169,11 @@ class StaffAccountController {
                 .collectList()
                 .flatMap(meant -> form.isAmbiguousAmong(meant)
                         ? refuse("namesakes", form, exchange, model)
-                        : save(form, rights, meant)
+                        : save(form, rights, meant, exchange)
                                 .thenReturn(redirectWithMessage(meant.isEmpty() ? "added" : "login-added")));
     }
 
-    private Mono<List<String>> save(NewAccount form, Rights rights, List<StaffMember> meant) {
+    private Mono<Void> save(NewAccount form, Rights rights, List<StaffMember> meant, ServerWebExchange exchange) {
         String username = String.valueOf(form.username());
         return passwords
                 .hash(String.valueOf(form.password()))
@@ -160,10 +182,25 @@ class StaffAccountController {
                                 .flatMap(known -> accounts.addLogin(known.id(), username, rights.requestedRole(), hash))
                                 .switchIfEmpty(accounts.add(
                                         username, String.valueOf(form.name()).strip(), rights.requestedRole(), hash))
-                                .flatMap(added -> scopes.restrictTo(added.id(), rights.areaNames()))));
+                                .flatMap(added -> scopes.restrictTo(added.id(), rights.areaNames())
+                                        .then(saveEmployer(added.id(), rights, exchange)))));
     }
 
-    /** Changes an account's role and scope. */
+    /** Call it once the role is stored, because an administrator cannot work for a firm. */
+    private Mono<Void> saveEmployer(StaffId staff, Rights rights, ServerWebExchange exchange) {
+        if (rights.employer() == null) {
+            return organisationEditor.requireNoAdministratorAtFirm(List.of(staff));
+        }
+        OrganisationId employer = rights.employerId();
+        return organisations
+                .current()
+                .filter(all -> !all.employerOf(staff).equals(all.find(employer)))
+                .map(all -> all.find(employer).map(Organisation::name).orElse("—"))
+                .doOnNext(name -> AuditLog.setDetail(exchange, AuditLog.detailOf(exchange) + " · " + name))
+                .then(organisationEditor.setEmployer(List.of(staff), employer));
+    }
+
+    /** Changes an account's role, scope and employer. */
     @PostMapping("/inbox/staff/{id}")
     Mono<String> change(
             @AuthenticationPrincipal StaffUser user,
@@ -177,9 +214,11 @@ class StaffAccountController {
         if (form.restrictsAdministrator()) {
             return refuse("admin-area", exchange);
         }
-        return account(id).flatMap(member -> scopes.names().flatMap(areas -> scopes.of(staff)
-                .flatMap(before -> change(member, areas.getOrDefault(staff, List.of()), form, exchange)
-                        .delayUntil(page -> passOnLostTickets(member, before)))));
+        return account(id)
+                .flatMap(member -> scopes.names().flatMap(areas -> scopes.of(staff)
+                        .flatMap(before -> change(member, areas.getOrDefault(staff, List.of()), form, exchange)
+                                .delayUntil(page -> passOnLostTickets(member, before)))))
+                .onErrorResume(ValidationException.class, broken -> refuse(broken.code(), exchange));
     }
 
     private Mono<Void> passOnLostTickets(StaffMember before, Scope scopeBefore) {
@@ -188,7 +227,7 @@ class StaffAccountController {
     }
 
     private Mono<String> change(StaffMember member, List<String> partsBefore, Rights form, ServerWebExchange exchange) {
-        Rights before = new Rights(member.role().code(), String.join("，", partsBefore));
+        Rights before = new Rights(member.role().code(), String.join("，", partsBefore), null);
         return transaction.transactional(scopes.restrictTo(member.id(), form.areaNames())
                 .flatMap(unknown -> unknown.isEmpty()
                         ? accounts.changeRole(member.id(), form.requestedRole())
@@ -196,6 +235,7 @@ class StaffAccountController {
                                         exchange,
                                         "%s: %s → %s"
                                                 .formatted(member.username(), before.describe(), form.describe()))))
+                                .then(saveEmployer(member.id(), form, exchange))
                                 .thenReturn(redirectWithMessage("saved"))
                         : refuse("unknown", exchange)));
     }

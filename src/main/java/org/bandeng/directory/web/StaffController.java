@@ -10,6 +10,7 @@ import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.DutyHours;
 import org.bandeng.community.Grid;
 import org.bandeng.community.LinkCodes;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
@@ -58,6 +59,7 @@ class StaffController {
     private final ScopeRepository scopes;
     private final StaffContacts contacts;
     private final WeComApp weCom;
+    private final OrganisationRepository organisations;
 
     /** A staff member with their area roles. */
     record Person(StaffMember member, List<AreaRoleView> posts) {
@@ -84,21 +86,19 @@ class StaffController {
                 .doOnNext(member -> model.addAttribute(
                         "typed",
                         new StaffAccountController.NewAccount(
-                                null, member.name(), null, null, null, String.valueOf(login))))
+                                null, member.name(), null, null, null, String.valueOf(login), null)))
                 .then(fill(text.strip(), model))
                 .thenReturn(VIEW);
     }
 
     Mono<Void> fill(String text, Model model) {
-        model.addAttribute("scopes", scopes.names()).addAttribute("factors", staff.withSecondFactor());
+        model.addAttribute("organisations", organisations.current())
+                .addAttribute("scopes", scopes.names())
+                .addAttribute("factors", staff.withSecondFactor());
         model.addAttribute("text", text)
                 .addAttribute("unfollowed", links.unfollowed())
                 .addAttribute("gone", staff.leftSince(times.now().minus(RECENTLY)));
-        return Mono.defer(areaRoles::assignments)
-                .flatMap(roles -> places.directory().flatMap(directory -> staff.findActive()
-                        .map(member -> person(member, roles, directory))
-                        .filter(person -> person.matches(text))
-                        .collectList()))
+        return find(text)
                 .doOnNext(found -> model.addAttribute(
                                 "people", found.stream().limit(MAX_ROWS).toList())
                         .addAttribute("count", found.size())
@@ -111,6 +111,15 @@ class StaffController {
                                                 .toList())
                                         .collectMap(StaffContacts.Contact::id)))
                 .then();
+    }
+
+    /** Finds the active staff by a part of their name, role or area. */
+    Mono<List<Person>> find(String text) {
+        return Mono.defer(areaRoles::assignments)
+                .flatMap(roles -> places.directory().flatMap(directory -> staff.findActive()
+                        .map(member -> person(member, roles, directory))
+                        .filter(person -> person.matches(text))
+                        .collectList()));
     }
 
     private static Person person(StaffMember member, RoleAssignments roleAssignments, PlaceDirectory directory) {

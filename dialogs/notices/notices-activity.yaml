@@ -122,8 +122,10 @@ duty-leave-confirm-options: |-
 duty-days-left: 好的，“{title}”每{text}的班不排您了，每{note}照旧。
 duty-left: 好的，您退出轮值了。谢谢您这段时间的照看。
 
+# {name}：发通知的人所在的单位；没填单位的，用 unnamed-sender。
+unnamed-sender: 社区
 announcement: |-
-  社区通知（{time} 发布）：
+  {name}通知（{time} 发布）：
   {text}
 # {summary}：眼下停水、停电这类通知，没有就不发这一行。
 announcement-list: |-

@@ -208,15 +208,15 @@ english-outage-line: |-
   {place}: {title}, {time}.
   {summary}
 english-outage-answer: |-
-  There is a community notice: {list}
+  There is a notice: {list}
   {text}
   If your problem does not match the notice, tell me what is wrong and where, and I will register it.
 english-outage-explained: |-
-  Sorry for the trouble. There is a community notice: {list}
+  Sorry for the trouble. There is a notice: {list}
   {text}
   Write "status" for news. I have not registered this for now. If only your home is affected, or there is another fault, tell me what is wrong and where, and I will register it.
 english-outage-mention: |-
-  There is a community notice: {list}
+  There is a notice: {list}
   {text}
 english-outage-document: |-
   {summary}
@@ -227,7 +227,7 @@ english-outage-none: There is no {title} notice at the moment, but I may not kno
 english-outage-none-there: There is no {title} notice for {place} at the moment, but I may not know of a sudden fault. If it is already off, tell me what is wrong and where, and I will register it.
 english-outage-unannounced: There is no {title} notice for this place at the moment, so I will register it as a fault.
 english-outage-register: OK.
-english-outage-list: 'There is a community notice: {list}'
+english-outage-list: 'There is a notice: {list}'
 english-outage-list-empty: There are no notices of water cuts, power cuts or the like near your home at the moment. If something is already off, just tell me and I will register it.
 english-outage-list-empty-there: There are no notices of water cuts, power cuts or the like for {place} at the moment. If something is already off, just tell me and I will register it.
 english-outage-water-title: water cut

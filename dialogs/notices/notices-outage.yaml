@@ -1,14 +1,17 @@
 # 停水、停电、停梯、停气、停暖的通知。一行里的空都没有内容，这一行就不发。
 # {title} 停什么、{place} 范围、{time} 起止时间、{due} 结束时间、{summary} 说明、{text} 下面 -advice 里的提醒（海报上也印它）。
+# {name} 发通知的单位。
 outage-announced: |-
   {title}通知：{place}，{time}。
   {summary}
   {text}
   给您添麻烦了。
+  发布单位：{name}
 outage-changed: |-
   {title}通知有改动，请以这条为准：{place}，{time}。
   {summary}
   {text}
+  发布单位：{name}
 outage-restored: "{place}的{title}提前结束了。您那里要是还没恢复，回复“{title}了”，我来登记。"
 outage-over: 按通知，{place}的{title}到{due}结束，现在应该恢复了。您那里要是还没恢复，回复“{title}了”，我来登记。
 outage-cancelled: |-
@@ -51,15 +54,15 @@ outage-line: |-
   {place}{title}，{time}。
   {summary}
 outage-answer: |-
-  社区有通知：{list}
+  {name}有通知：{list}
   {text}
   您遇到的和通知对不上，回复“报修”，我来登记。
 outage-explained: |-
-  给您添麻烦了，社区有通知：{list}
+  给您添麻烦了，{name}有通知：{list}
   {text}
   有消息马上告诉您。这次先不登记；要是只有您家这样，或者还有别的毛病，回复“报修”，我来登记。
 outage-mention: |-
-  社区有通知：{list}
+  {name}有通知：{list}
   {text}
 # 没有发过通知，上传的资料里却写着。outage-question：拿这句话去查资料；{summary}：查到的话；{note}：资料的标题。
 outage-question: 什么时候{title}
@@ -74,7 +77,7 @@ outage-unannounced: 社区眼下没有这里的{title}通知，我先按故障�
 outage-register-options: 报修/我要报修/要报修/登记/帮我登记/要登记/停了/已经停了/是停了/只有我家/就我家
 outage-register: 好的。
 outage-list-words: 通知/社区通知/有什么通知/停水通知/停电通知/停水停电通知/停气通知/停暖通知/停梯通知
-outage-list: 社区有通知：{list}
+outage-list: "{name}有通知：{list}"
 outage-list-empty: 您家附近眼下没有停水、停电这类通知。要是已经停了，直接告诉我，我来登记。
 outage-list-empty-there: 社区眼下没有{place}的停水、停电这类通知。要是已经停了，直接告诉我，我来登记。
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.Place;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
@@ -38,11 +39,15 @@ public class Announcements {
     /** The name of the notice, and of the chat commands for what residents say about it. */
     public static final String NOTICE = "announcement";
 
+    /** The notice with the word that stands for an author who has no employer. */
+    public static final String UNNAMED_SENDER = "unnamed-sender";
+
     private static final int TITLE_LENGTH = 16;
 
     private final Sql sql;
     private final NotificationService notifications;
     private final Receipts receipts;
+    private final OrganisationRepository organisations;
     private final TransactionalOperator transaction;
     private final Clock clock;
 
@@ -91,12 +96,18 @@ public class Announcements {
                         .with("time", LocalDate.now(clock))
                         .asking(ChatQuestion.of(ChatQuestion.Type.NONE, NOTICE, id))
                         .expiringAt(now.plus(lifetime)))
+                .zipWhen(notice -> organisations.senderOf(author), this::signed)
                 .flatMap(notice -> places.isEmpty()
                         ? notifications.broadcast(null, List.of(), notice)
                         : Flux.fromIterable(places)
                                 .concatMap(place -> notifications.broadcast(place.id(), List.of(), notice))
                                 .then())
                 .as(transaction::transactional);
+    }
+
+    private Notice signed(Notice notice, String sender) {
+        return notice.with("name", sender.isEmpty() ? notifications.text(Notice.of(UNNAMED_SENDER)) : sender)
+                .with(Notice.LEAD, sender);
     }
 
     public Mono<Announcement> find(long id) {

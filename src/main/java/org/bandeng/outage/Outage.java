@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * The activity that says when water, power, gas, heating or a lift is off.
  *
  * @param venue the names of its places, as residents were told them
+ * @param sender the organisation that has announced it; empty if it is simply the community
  */
-public record Outage(long id, Activity.Status status, String venue, String progress, Terms terms) {
+public record Outage(long id, Activity.Status status, String venue, String progress, Terms terms, String sender) {
 
     /** Repairs overrun, and the office often hears of that only after the announced end. */
     private static final Duration EXTENSIBLE_AFTER_END = Duration.ofDays(1);

@@ -42,6 +42,7 @@ public class OutageNotices {
         return Notice.of(name)
                 .with("number", outage.id())
                 .with("title", text(terms.utility(), "title"))
+                .with("name", outage.sender())
                 .with("place", outage.venue())
                 .with("time", time(terms))
                 .with("next", span(terms, List.of()))

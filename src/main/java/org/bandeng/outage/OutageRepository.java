@@ -6,6 +6,7 @@ import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.activity.Activity;
 import org.bandeng.activity.OpenActivities;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceListener;
 import org.bandeng.community.ResidentId;
@@ -25,6 +26,7 @@ public class OutageRepository implements OutageSource, PlaceListener {
     private static final String ALL = "select * from activity where kind = 'outage' ";
 
     private final Sql sql;
+    private final OrganisationRepository organisations;
     private final Clock clock;
     private final OpenActivities<Outage> open =
             new OpenActivities<>(() -> query(ALL + "and status = 'open' order by starts_at, id"));
@@ -41,12 +43,18 @@ public class OutageRepository implements OutageSource, PlaceListener {
             Instant startsAt,
             Instant endsAt,
             String description,
-            String progress) {
+            String progress,
+            @Nullable StaffId organizerId) {
 
-        Outage toOutage() {
+        Outage toOutage(String sender) {
             List<PlaceId> places = placeIds.stream().map(PlaceId::new).toList();
             return new Outage(
-                    id, status, venue, progress, new Outage.Terms(utility, places, startsAt, endsAt, description));
+                    id,
+                    status,
+                    venue,
+                    progress,
+                    new Outage.Terms(utility, places, startsAt, endsAt, description),
+                    sender);
         }
     }
 
@@ -112,7 +120,8 @@ public class OutageRepository implements OutageSource, PlaceListener {
     }
 
     private Flux<Outage> query(String statement, @Nullable Object... parameters) {
-        return sql.query(Row.class, statement, parameters).map(Row::toOutage);
+        return sql.query(Row.class, statement, parameters)
+                .concatMap(row -> organisations.senderOf(row.organizerId).map(row::toOutage));
     }
 
     @Override

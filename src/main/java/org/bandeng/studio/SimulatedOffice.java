@@ -45,7 +45,7 @@ final class SimulatedOffice implements OutageSource, ChatFeature, ChatQuestionSt
             List<Place> places = release.placeIn(where, directory).places();
             Outage.Terms terms = new Outage.Terms(
                     utility, places.stream().map(Place::id).toList(), start, start.plus(OUTAGE_LASTS), "");
-            outages.add(new Outage(outages.size() + 1L, Activity.Status.OPEN, where, "", terms));
+            outages.add(new Outage(outages.size() + 1L, Activity.Status.OPEN, where, "", terms, ""));
         });
     }
 

@@ -4,6 +4,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.activity.Activity;
 import org.bandeng.activity.ActivityNotices;
 import org.bandeng.activity.ActivityRepository;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.ui.Poster;
@@ -25,6 +26,7 @@ class ActivityPosterController {
     private final ActivityNotices notices;
     private final TemporaryQrCodes codes;
     private final OfficeSettings community;
+    private final OrganisationRepository organisations;
 
     @GetMapping("/r/activities/{id:[0-9]{1,18}}")
     Mono<String> poster(@PathVariable long id, Model model) {
@@ -32,8 +34,8 @@ class ActivityPosterController {
                 .find(id)
                 .filter(activity -> activity.kind() != Activity.Kind.WORKS)
                 .switchIfEmpty(Mono.error(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)))
-                .map(activity -> {
-                    model.addAttribute("community", community.name())
+                .zipWhen(activity -> organisations.senderOf(activity.organizerId()), (activity, sender) -> {
+                    model.addAttribute("community", sender.isEmpty() ? community.name() : sender)
                             .addAttribute("poster", activity.isOpen() ? posterOf(activity) : Mono.empty());
                     return "ui/poster";
                 });

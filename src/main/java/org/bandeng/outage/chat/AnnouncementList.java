@@ -7,6 +7,7 @@ import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.activity.Announcements;
 import org.bandeng.activity.Announcements.Announcement;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.Place;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
@@ -28,9 +29,12 @@ class AnnouncementList implements ChatFeature {
     private static final int MOST_LISTED = 4;
 
     private final Announcements announcements;
+    private final OrganisationRepository organisations;
     private final OutageCommands outages;
     private final NoticeSource texts;
     private final Clock clock;
+
+    private record Signed(Announcement announcement, String sender) {}
 
     @Override
     public List<ChatCommand> commands() {
@@ -52,6 +56,7 @@ class AnnouncementList implements ChatFeature {
                         .toList();
         return announcements
                 .currentAt(around, MOST_LISTED)
+                .concatMap(each -> organisations.senderOf(each.authorId()).map(sender -> new Signed(each, sender)))
                 .collectList()
                 .filter(current -> !current.isEmpty())
                 .flatMap(current -> outagesAtHome(context)
@@ -68,11 +73,13 @@ class AnnouncementList implements ChatFeature {
     }
 
     /** One reply has room for one long announcement, so others may show only their beginning. */
-    private List<String> lines(List<Announcement> current, int characters) {
+    private List<String> lines(List<Signed> current, int characters) {
         List<String> lines = new ArrayList<>();
         int room = characters;
-        for (Announcement each : current) {
-            String text = each.text().length() <= room ? each.text() : each.title();
+        for (Signed signed : current) {
+            Announcement each = signed.announcement;
+            String text = (signed.sender.isEmpty() ? "" : signed.sender + "：")
+                    + (each.text().length() <= room ? each.text() : each.title());
             room -= text.length();
             lines.add(texts.render(Notice.of("announcement-line")
                             .with("time", LocalDate.ofInstant(each.createdAt(), clock.getZone()))

@@ -5,7 +5,9 @@ import static org.bandeng.conversation.command.ChatCommand.Flag.SPOKEN;
 import java.time.Clock;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.activity.Announcements;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Utility;
 import org.bandeng.conversation.MessageContext;
@@ -156,9 +158,19 @@ public class OutageCommands implements ChatFeature {
                 .collectList()
                 .filter(all -> !all.isEmpty())
                 .map(all -> Notice.of(name)
+                        .with("name", senders(all))
                         .with(
                                 "list",
                                 all.stream().map(each -> line(each, all.size())).toList()));
+    }
+
+    private String senders(List<Outage> listed) {
+        return listed.stream()
+                .map(outage -> outage.sender().isEmpty()
+                        ? notices.text(Notice.of(Announcements.UNNAMED_SENDER))
+                        : outage.sender())
+                .distinct()
+                .collect(Collectors.joining("、"));
     }
 
     private String line(Outage outage, int among) {

@@ -79,7 +79,7 @@ class OutageController {
     @GetMapping("/r/outages/{id:[0-9]{1,18}}")
     Mono<String> poster(@PathVariable long id, Model model) {
         return outages.find(id).switchIfEmpty(notFound()).map(outage -> {
-            model.addAttribute("community", community.name())
+            model.addAttribute("community", outage.sender().isEmpty() ? community.name() : outage.sender())
                     .addAttribute("stage", outage.stageAt(times.now()).name())
                     .addAttribute(
                             "facts", notices.notice("outage-announced", outage).facts());

@@ -184,7 +184,16 @@ public class SandboxCleanup implements SmartInitializingSingleton {
                 .filter(unused -> unused.size() == demo.places().size())
                 .flatMap(unused -> rows.delete("place", unused))
                 .then(rows.unreferenced("staff", demo.staff(), DESCRIBING))
-                .flatMap(unused -> rows.delete("staff", unused));
+                .flatMap(unused -> rows.delete("staff", unused))
+                .then(deleteDemoCompany(demo));
+    }
+
+    /** Its people and its tickets only lose their link to it. It stays if a place of the office's own has it. */
+    private Mono<Void> deleteDemoCompany(SandboxData.Demo demo) {
+        return leftovers
+                .detachDemoCompany(demo.places())
+                .flatMap(company -> rows.unreferenced("organisation", company, Set.of("staff", "ticket")))
+                .flatMap(unused -> rows.delete("organisation", unused));
     }
 
     private Mono<Void> retire(PlaceId compound) {

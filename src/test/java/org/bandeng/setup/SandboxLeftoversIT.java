@@ -21,6 +21,8 @@ import org.bandeng.ticket.chat.TicketLinks;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A sandbox is started again with an account in the environment, so nobody has agreed to delete anything. */
 @Tag(Tags.SLOW)
@@ -77,6 +79,8 @@ class SandboxLeftoversIT {
                     .containsExactlyInAnyOrder("加装电梯", "外墙维修");
             assertThat(program.bean(PlaceRepository.class).directory().block().places())
                     .isEmpty();
+            assertThat(program.rows("select name from organisation where name is not null"))
+                    .isEmpty();
             assertThat(admin.get("/inbox/tickets/" + real).body()).contains("5号楼1单元");
             assertThat(admin.get("/inbox/setup").body()).doesNotContain("step-leftovers");
             assertThat(admin.get("/inbox/directory").body()).doesNotContain("demo-offer");
@@ -97,6 +101,31 @@ class SandboxLeftoversIT {
             assertThat(admin.get("/inbox/setup").body()).doesNotContain("step-demo");
             assertThat(sandbox.value("select string_agg(name, ',') from place where parent_id is null"))
                     .isEqualTo("望月台");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"长庆物业, 0", "幸福里物业服务中心, 1"})
+    void ownPlacesAndPeopleOutliveTheDemoCompany(String office, long employed) throws Exception {
+        try (TestProgram sandbox = TestProgram.start(PreparedData.directory())) {
+            Clerk admin = new Clerk(sandbox);
+            admin.logIn("admin", Staff.PASSWORD);
+            Staff.wangFang(sandbox);
+            sandbox.rows("insert into place (kind, name, office) values ('compound', '望月台', '%s') returning id"
+                    .formatted(office));
+            sandbox.rows(
+                    "update staff set employer_id = (select id from organisation where name = '幸福里物业服务中心') where name = '王芳' returning id");
+
+            admin.submit(Jsoup.parse(admin.get(PAGE).body()), PAGE, Map.of("agreed", "on", "demo", "on"));
+
+            assertThat(sandbox.value("select string_agg(name, ',') from organisation"))
+                    .isEqualTo(office);
+            assertThat(sandbox.value("select string_agg(name || office, ',') from place"))
+                    .isEqualTo("望月台" + office);
+            assertThat(
+                            sandbox.rows(
+                                    "select count(employer_id) as employed from staff where name = '王芳' and left_at is null group by id"))
+                    .containsExactly(Map.of("employed", employed));
         }
     }
 

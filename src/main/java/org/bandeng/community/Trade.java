@@ -36,6 +36,10 @@ public enum Trade {
     private static final Pattern MISLEADING =
             Pattern.compile("红管家|卫生(?:健康|计生|服务|站)|计生卫生|(?<=弱电)工|(?<=保障|社保|民政|计生)协管|(?<=[分主])管(?=工)");
 
+    /** The compounds in a title's brackets say where somebody works: 综合维修（电力小区）. */
+    private static final Pattern COMPOUND =
+            Pattern.compile("(?<=[(·])[^(·)]{1,20}(?:小区|社区|家属[院楼]|花园|家园|公寓|新村|宿舍|苑)(?=[·)])");
+
     private static final Pattern ALL_ROUND = Pattern.compile("综合维修|万能工");
 
     private final String words;
@@ -46,7 +50,9 @@ public enum Trade {
 
     /** Returns the trades of a title: two for 水电工, and none for 会计. */
     public static Set<Trade> of(String title) {
-        String plain = MISLEADING.matcher(CellText.fold(title)).replaceAll(" ");
+        String plain = MISLEADING
+                .matcher(COMPOUND.matcher(CellText.fold(title)).replaceAll(" "))
+                .replaceAll(" ");
         Set<Trade> trades = EnumSet.noneOf(Trade.class);
         for (Trade trade : values()) {
             if ((trades.isEmpty() || !trade.isGeneral())

@@ -87,8 +87,12 @@ public class AreaRoleRepository {
         cache.invalidate(Part.STAFF);
     }
 
-    /** Returns the area roles of active staff as rows of a people file. */
-    public Flux<PeopleFile.Row> exportRows() {
+    /**
+     * Returns the area roles of active staff as rows of a people file.
+     *
+     * @param ownOffice the name of the office that runs the installation
+     */
+    public Flux<PeopleFile.Row> exportRows(String ownOffice) {
         return sql.query(Exported.class, """
                         with recursive place_name as (
                             select id, name as full_name from place where parent_id is null
@@ -99,10 +103,11 @@ public class AreaRoleRepository {
                             union all
                             select g.id, n.full_name || $1 || g.name from grid g join grid_name n on n.id = g.parent_id)
                         select coalesce(s.code, s.username, s.name) as code, s.name, p.role,
-                            coalesce(pn.full_name, gn.full_name, '') as scope, p.rank, p.duty, s.phone
+                            coalesce(pn.full_name, gn.full_name, '') as scope, p.rank, p.duty, s.phone,
+                            coalesce((select coalesce(name, $2) from organisation where id = s.employer_id), '') as employer
                         from post p join staff s on s.id = p.staff_id
                             left join place_name pn on pn.id = p.place_id left join grid_name gn on gn.id = p.grid_id
-                        where s.left_at is null order by s.id, p.id""", Grid.SEPARATOR)
+                        where s.left_at is null order by s.id, p.id""", Grid.SEPARATOR, ownOffice)
                 .map(row -> new PeopleFile.Row(
                         row.code,
                         row.name,
@@ -110,7 +115,8 @@ public class AreaRoleRepository {
                         row.scope,
                         row.rank,
                         DutyHours.forExport(row.duty),
-                        contacts.decrypt(row.phone)));
+                        contacts.decrypt(row.phone),
+                        row.employer));
     }
 
     private record Exported(
@@ -120,7 +126,8 @@ public class AreaRoleRepository {
             String scope,
             int rank,
             String duty,
-            @Nullable ByteBuffer phone) {}
+            @Nullable ByteBuffer phone,
+            String employer) {}
 
     private Mono<List<AreaRole>> load() {
         return sql.query(Row.class, ACTIVE_ROLES + "order by p.id")

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The export's format for places, one in each row. The columns are compound, building, unit, spot, aliases (separated by
- * {@code |}), office, position (longitude and latitude in degrees, separated by a space) and grid (branch, grid and micro-grid,
- * separated by {@code /}).
+ * {@code |}), office, position (longitude and latitude in degrees, separated by a space), grid (branch, grid and micro-grid,
+ * separated by {@code /}) and community.
  */
 public final class DirectoryFile {
 
@@ -22,6 +22,7 @@ public final class DirectoryFile {
      * @param kinds the kinds of the places in the path
      * @param position null if unknown
      * @param grid the names from the branch down; empty to inherit the enclosing place's grid
+     * @param community the name of a compound's community; empty if it is unknown, and for any other place
      */
     public record Row(
             List<String> path,
@@ -29,7 +30,19 @@ public final class DirectoryFile {
             List<String> aliases,
             @Nullable Position position,
             List<String> grid,
-            String office) {
+            String office,
+            String community) {
+
+        public Row(
+                List<String> path,
+                List<Place.Kind> kinds,
+                List<String> aliases,
+                @Nullable Position position,
+                List<String> grid,
+                String office) {
+            this(path, kinds, aliases, position, grid, office, "");
+        }
+
         public Row {
             path = List.copyOf(path);
             kinds = List.copyOf(kinds);
@@ -48,6 +61,7 @@ public final class DirectoryFile {
             cells.add(office);
             cells.add(position == null ? "" : position.longitude() + " " + position.latitude());
             cells.add(String.join(Grid.SEPARATOR, grid));
+            cells.add(community);
             return cells;
         }
     }

@@ -18,6 +18,7 @@ public final class PeopleFile {
      * @param code distinguishes people with the same name; defaults to the name
      * @param scope the full name of a place or grid; empty for the whole community
      * @param phone the same in all rows of a person; empty if it is unknown
+     * @param employer the name of an organisation, likewise
      */
     public record Row(
             String code,
@@ -26,15 +27,17 @@ public final class PeopleFile {
             String scope,
             int rank,
             String duty,
-            @With String phone) {
+            @With String phone,
+            @With String employer) {
 
         public Row(String code, String name, String role, String scope, int rank, String duty) {
-            this(code, name, role, scope, rank, duty, "");
+            this(code, name, role, scope, rank, duty, "", "");
         }
 
         /** Returns the row's CSV cells. */
         public List<String> cells() {
-            return List.of(name, role, scope, String.valueOf(rank), duty, code.equals(name) ? "" : code, phone);
+            return List.of(
+                    name, role, scope, String.valueOf(rank), duty, code.equals(name) ? "" : code, phone, employer);
         }
     }
 }

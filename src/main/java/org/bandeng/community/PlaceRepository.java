@@ -54,7 +54,7 @@ public class PlaceRepository {
     public record Export(PlaceDirectory directory, List<DirectoryFile.Row> rows) {}
 
     /** Loads all places, bypassing the cache. */
-    public Mono<Export> export() {
+    public Mono<Export> export(Organisations organisations) {
         return grids().collectList().zipWhen(grids -> loadStoredPlaces().collectList(), (grids, stored) -> {
             PlaceDirectory directory = directory(stored, grids);
             Map<Long, StoredPlace> byId = new HashMap<>();
@@ -65,12 +65,14 @@ public class PlaceRepository {
                             .map(place -> row(
                                     place,
                                     directory,
+                                    organisations,
                                     Objects.requireNonNull(byId.get(place.id().value()))))
                             .toList());
         });
     }
 
-    private static DirectoryFile.Row row(Place place, PlaceDirectory directory, StoredPlace own) {
+    private static DirectoryFile.Row row(
+            Place place, PlaceDirectory directory, Organisations organisations, StoredPlace own) {
         List<Place> path = new ArrayList<>(directory.selfAndAncestors(place));
         Collections.reverse(path);
         List<String> grid = own.grid == null
@@ -85,7 +87,11 @@ public class PlaceRepository {
                 place.aliases(),
                 place.position(),
                 grid,
-                Objects.requireNonNullElse(own.office, ""));
+                Objects.requireNonNullElse(own.office, ""),
+                organisations
+                        .communityAt(place.parent() == null ? place : null, directory)
+                        .map(Organisation::name)
+                        .orElse(""));
     }
 
     private Mono<PlaceDirectory> load() {

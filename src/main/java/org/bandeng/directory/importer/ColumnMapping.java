@@ -79,6 +79,11 @@ final class ColumnMapping {
                             : Coded.find(Field.class, choice.get()).or(() -> guess.filter(f -> !f.isImported())))
                     .ifPresent(field -> fields.put(column, field));
         }
+        if (!has(Field.BUILDING, Field.SPOT, Field.ROLE, Field.SCOPE)) {
+            ShopColumns.in(table, has(Field.COMPOUND)).entrySet().stream()
+                    .filter(each -> !chosen.contains(each.getKey()))
+                    .forEach(each -> fields.put(each.getKey(), each.getValue()));
+        }
         findAddress();
         findNamesOfPlaces();
         findBuildingsOfGrids();
@@ -95,6 +100,7 @@ final class ColumnMapping {
             keepOneScope();
         }
         dropSecondBest();
+        columnsOf(Field.COMMUNITY).stream().skip(1).forEach(fields::remove);
         columnsOf(Field.PHONE).stream()
                 .filter(column -> ownerOf(column).isEmpty())
                 .forEach(fields::remove);

@@ -31,28 +31,29 @@ public final class DemoTown {
 
     /** Generates the places file and the people file. */
     public static List<NamedFile> files() {
-        StringBuilder places = new StringBuilder("compound,building,unit,spot,aliases,office,position,grid\n");
-        StringBuilder people = new StringBuilder("name,role,scope,rank,duty,code,phone\n");
+        StringBuilder places =
+                new StringBuilder("compound,building,unit,spot,aliases,office,position,grid,community\n");
+        StringBuilder people = new StringBuilder("name,role,scope,rank,duty,code,phone,employer\n");
         int unit = 0;
         int microGrid = 0;
         for (int i = 0; i < COMPOUNDS; i++) {
             String compound = FIRST.get(i % FIRST.size()) + SECOND.get(i / FIRST.size());
-            places.append("%s,,,,%s小区,%s物业,,%s支部%n".formatted(compound, compound, compound, compound));
-            people.append(
-                    "%s,物业维修,%s,1,mon-sat 8:00-12:00 13:30-18:00,M%03d,%n".formatted(name(i * 7 + 3), compound, i + 1));
+            places.append("%s,,,,%s小区,%s物业,,%s支部,%n".formatted(compound, compound, compound, compound));
+            people.append("%s,物业维修,%s,1,mon-sat 8:00-12:00 13:30-18:00,M%03d,,%n"
+                    .formatted(name(i * 7 + 3), compound, i + 1));
             int units = share(UNITS, i);
             int microGrids = share(MICRO_GRIDS, i);
             for (int each = 0; each < units; each++, unit++) {
                 String building = each / UNITS_OF_A_BUILDING + 1 + "号楼";
                 if (each % UNITS_OF_A_BUILDING == 0) {
-                    places.append("%s,%s,,,,,,%n".formatted(compound, building));
+                    places.append("%s,%s,,,,,,,%n".formatted(compound, building));
                 }
                 int part = each * microGrids / units;
                 String grid =
                         "%s支部/第%d网格/%d号微网格".formatted(compound, part / MICRO_GRIDS_OF_A_GRID + 1, microGrid + part + 1);
                 String name = each % UNITS_OF_A_BUILDING + 1 + "单元";
-                places.append("%s,%s,%s,,,,,%s%n".formatted(compound, building, name, grid));
-                people.append("%s,红管家,%s%s%s,1,,G%03d,%n".formatted(name(unit), compound, building, name, unit + 1));
+                places.append("%s,%s,%s,,,,,%s,%n".formatted(compound, building, name, grid));
+                people.append("%s,红管家,%s%s%s,1,,G%03d,,%n".formatted(name(unit), compound, building, name, unit + 1));
             }
             microGrid += microGrids;
         }

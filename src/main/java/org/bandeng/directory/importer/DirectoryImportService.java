@@ -17,6 +17,9 @@ import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.CommunityProperties;
+import org.bandeng.community.Organisation;
+import org.bandeng.community.OrganisationRepository;
+import org.bandeng.community.Organisations;
 import org.bandeng.community.PeopleFile;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
@@ -40,6 +43,7 @@ public class DirectoryImportService {
     private final CommunityProperties properties;
     private final PlaceRepository places;
     private final AreaRoleRepository areaRoles;
+    private final OrganisationRepository organisations;
     private final DirectoryWriter writer;
     private final ImportedValueRepository importedValues;
     private final TransactionalOperator transaction;
@@ -90,7 +94,7 @@ public class DirectoryImportService {
     public record Upload(List<NamedFile> files, Set<String> roles, Map<String, String> answers) {}
 
     /** The directory before an import. */
-    private record Stored(PlaceDirectory directory, DirectoryRows rows) {}
+    private record Stored(PlaceDirectory directory, Organisations organisations, DirectoryRows rows) {}
 
     /** Imports what has changed in the configured files since the last start. Other edits of staff stay. */
     public Mono<Void> importConfigured() {
@@ -113,8 +117,8 @@ public class DirectoryImportService {
                 .doOnNext(DirectoryImportService::warnOfNotices)
                 .flatMap(result -> importedValues
                         .findAll()
-                        .flatMap(last -> changedSinceLastStart(last, stored, result, digestOf(files))))
-                .delayUntil(this::save)
+                        .flatMap(last -> changedSinceLastStart(last, stored, result, digestOf(files)))
+                        .delayUntil(rows -> save(rows, result.organisations())))
                 .map(rows -> DirectoryChange.between(stored.rows, stored.rows.with(rows))));
         return transaction
                 .transactional(changes)
@@ -194,8 +198,9 @@ public class DirectoryImportService {
                 .flatMap(stored -> read(upload, stored).flatMap(result -> {
                     DirectoryPreview preview = previewOf(stored, result);
                     return preview.reading().isComplete() && wanted.test(preview)
-                            ? save(result.rows())
-                                    .thenReturn(new DirectoryPreview(preview.reading(), preview.changes(), true))
+                            ? save(result.rows(), result.organisations())
+                                    .thenReturn(new DirectoryPreview(
+                                            preview.reading(), preview.changes(), preview.organisations(), true))
                             : Mono.just(preview);
                 }));
         return transaction.transactional(outcome);
@@ -205,20 +210,21 @@ public class DirectoryImportService {
         List<DirectoryChange> changes = result.reading().isComplete()
                 ? DirectoryChange.between(stored.rows, stored.rows.with(result.rows()))
                 : List.of();
-        return new DirectoryPreview(result.reading(), changes, false);
+        return new DirectoryPreview(result.reading(), changes, result.organisations(), false);
     }
 
     private Mono<DirectoryReader.Result> read(Upload upload, Stored stored) {
         return writer.codesOfFormerStaff()
                 .publishOn(Schedulers.boundedElastic())
-                .map(formerStaff -> new DirectoryReader(stored.directory, stored.rows, upload.roles, upload.answers)
+                .map(formerStaff -> new DirectoryReader(
+                                stored.directory, stored.organisations, stored.rows, upload.roles, upload.answers)
                         .read(upload.files, formerStaff));
     }
 
-    private Mono<Void> save(DirectoryRows rows) {
-        return writer.savePlaces(rows.places())
+    private Mono<Void> save(DirectoryRows rows, Map<String, Organisation.Kind> added) {
+        return writer.saveOrganisations(rows, added).flatMap(ids -> writer.savePlaces(rows.places(), ids)
                 .then(Mono.just(rows.people()).filter(people -> !people.isEmpty()))
-                .flatMap(writer::savePeople);
+                .flatMap(people -> writer.savePeople(people, ids)));
     }
 
     private Mono<Stored> lockedRows() {
@@ -226,10 +232,12 @@ public class DirectoryImportService {
     }
 
     private Mono<Stored> storedRows() {
-        return places.export()
+        return organisations.current().flatMap(known -> places.export(known)
                 .zipWith(
-                        areaRoles.exportRows().collectList(),
-                        (all, people) -> new Stored(all.directory(), new DirectoryRows(all.rows(), people)));
+                        areaRoles
+                                .exportRows(known.own().map(Organisation::name).orElse(""))
+                                .collectList(),
+                        (all, people) -> new Stored(all.directory(), known, new DirectoryRows(all.rows(), people))));
     }
 
     /**
@@ -279,7 +287,7 @@ public class DirectoryImportService {
     public Mono<Void> assignRole(String name, String code, String role, String scope, int rank, String duty) {
         PeopleFile.Row added = new PeopleFile.Row(code.isEmpty() ? name : code, name, role, scope, rank, duty);
         return areaRoles
-                .exportRows()
+                .exportRows("")
                 .filter(row -> row.code().equals(added.code()))
                 .filter(row -> !(row.role().equals(role) && row.scope().equals(scope)))
                 .concatWithValues(added)

@@ -128,7 +128,8 @@ final class DirectoryMerge {
                 (isChanged(key, "aliases", file.aliases()) ? file : stored).aliases(),
                 (isChanged(key, "position", file.position()) ? file : stored).position(),
                 (isChanged(key, "grid", file.grid()) ? file : stored).grid(),
-                (isChanged(key, "office", file.office()) ? file : stored).office());
+                (isChanged(key, "office", file.office()) ? file : stored).office(),
+                (isChanged(key, "community", file.community()) ? file : stored).community());
     }
 
     private List<PeopleFile.Row> mergePeople(List<PeopleFile.Row> stored, List<PeopleFile.Row> files) {
@@ -172,10 +173,19 @@ final class DirectoryMerge {
                 .filter(row -> !lastDigests.contains(digest(lastKeys.getOrDefault(keyOf(row), keyOf(row)))))
                 .forEach(row -> merged.add(role(row, name, row.rank(), row.duty())));
         String phone = (isPhoneChanged(person) || stored.isEmpty() ? person : stored.get(0)).phone();
+        String employer = (isEmployerChanged(person) || stored.isEmpty() ? person : stored.get(0)).employer();
         // An import cannot take away a person's last role.
         return merged.isEmpty()
                 ? file
-                : merged.stream().map(row -> row.withPhone(phone)).toList();
+                : merged.stream()
+                        .map(row -> row.withPhone(phone).withEmployer(employer))
+                        .toList();
+    }
+
+    /** An employer hides tickets. An update alone must not do that, so a start that has recorded none counts as unchanged. */
+    private boolean isEmployerChanged(PeopleFile.Row person) {
+        String key = "employer " + person.code();
+        return isChanged(key, "name", person.employer()) && lastDigests.contains(digest(key));
     }
 
     /** All numbers could be tried against a digest, so only twelve bits of one are recorded. */

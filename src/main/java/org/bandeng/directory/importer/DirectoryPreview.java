@@ -3,14 +3,32 @@ package org.bandeng.directory.importer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bandeng.community.Organisation;
 import org.springframework.util.DigestUtils;
 
 /**
  * What files would change, or have changed.
  *
  * @param changes empty unless the reading is complete
+ * @param organisations the kinds of those that are added, by their names
  */
-public record DirectoryPreview(DirectoryReading reading, List<DirectoryChange> changes, boolean imported) {
+public record DirectoryPreview(
+        DirectoryReading reading,
+        List<DirectoryChange> changes,
+        Map<String, Organisation.Kind> organisations,
+        boolean imported) {
+
+    /** Returns the names of the added organisations by the code of their kind. */
+    public Map<String, String> organisationsByKind() {
+        return organisations.entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        each -> each.getValue().code(),
+                        TreeMap::new,
+                        Collectors.mapping(Map.Entry::getKey, Collectors.joining("、"))));
+    }
 
     /** Returns a digest by which an import makes sure that it does what the user has seen. */
     public String digest() {

@@ -26,6 +26,9 @@ public record DirectoryQuestion(
     static final String ONE_NAME = "one-name";
     static final String SEVERAL = "several";
     static final String NEW_PERSON = "new-person";
+    static final String SAME_PERSON = "same-person";
+    static final String ONE_GRID = "one-grid";
+    static final String SEPARATE_GRIDS = "separate-grids";
     static final String NEWCOMER = "newcomer";
 
     public DirectoryQuestion {

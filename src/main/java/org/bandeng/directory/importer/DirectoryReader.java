@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.bandeng.community.DirectoryFile;
+import org.bandeng.community.Organisation;
+import org.bandeng.community.Organisations;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.directory.editor.KnownPlaces;
 import org.bandeng.directory.editor.KnownPlaces.Node;
@@ -28,14 +31,20 @@ final class DirectoryReader {
     private static final long IMPORTED_ROW_BYTES = 500;
 
     private final KnownPlaces known;
+    private final KnownOrganisations organisations;
     private final DirectoryRows stored;
     private final Set<String> roles;
     private final Findings findings;
     private final boolean offline;
     private final MemoryBudget budget = new MemoryBudget();
 
-    /** @param rows meaningless unless the reading is complete */
-    record Result(DirectoryRows rows, DirectoryReading reading) {
+    /**
+     * What files say.
+     *
+     * @param rows meaningless unless the reading is complete
+     * @param organisations the kinds of those that are not stored yet, by their names
+     */
+    record Result(DirectoryRows rows, Map<String, Organisation.Kind> organisations, DirectoryReading reading) {
 
         /** Returns the rows, or throws a {@link DirectoryMistakesException}. */
         DirectoryRows completeRows() {
@@ -51,16 +60,27 @@ final class DirectoryReader {
      * @param answers the user's answers to the questions of an earlier reading
      */
     DirectoryReader(PlaceDirectory directory, DirectoryRows stored, Set<String> roles, Map<String, String> answers) {
-        this(directory, stored, roles, answers, false);
+        this(directory, Organisations.NONE, stored, roles, answers);
+    }
+
+    DirectoryReader(
+            PlaceDirectory directory,
+            Organisations organisations,
+            DirectoryRows stored,
+            Set<String> roles,
+            Map<String, String> answers) {
+        this(directory, organisations, stored, roles, answers, false);
     }
 
     private DirectoryReader(
             PlaceDirectory directory,
+            Organisations organisations,
             DirectoryRows stored,
             Set<String> roles,
             Map<String, String> answers,
             boolean offline) {
         this.known = new KnownPlaces(directory);
+        this.organisations = new KnownOrganisations(organisations, known);
         this.stored = stored;
         this.roles = roles;
         this.findings = new Findings(answers, budget);
@@ -69,7 +89,8 @@ final class DirectoryReader {
 
     /** Creates a reader that knows nothing of what is stored. If the files have no places, any scope passes with a notice. */
     static DirectoryReader offline(Set<String> roles, Map<String, String> answers) {
-        return new DirectoryReader(new PlaceDirectory(List.of()), DirectoryRows.NONE, roles, answers, true);
+        return new DirectoryReader(
+                new PlaceDirectory(List.of()), Organisations.NONE, DirectoryRows.NONE, roles, answers, true);
     }
 
     Result read(List<NamedFile> files) {
@@ -84,6 +105,7 @@ final class DirectoryReader {
             String names = files.stream().map(NamedFile::name).collect(Collectors.joining(", "));
             return new Result(
                     DirectoryRows.NONE,
+                    Map.of(),
                     new DirectoryReading(
                             List.of(DirectoryMistake.of(names, overBudget)),
                             List.of(),
@@ -94,7 +116,7 @@ final class DirectoryReader {
     }
 
     private Result readAll(List<NamedFile> files, Set<String> formerStaff) {
-        PlacesReader places = new PlacesReader(known, stored.places());
+        PlacesReader places = new PlacesReader(known, organisations, stored.places());
         List<Consumer<PeopleReader>> afterPlaces = new ArrayList<>();
         // A telephone list or a rota adds to the staff sheet, whichever comes first.
         List<DirectoryTable> withoutAreas = new ArrayList<>();
@@ -112,17 +134,21 @@ final class DirectoryReader {
             }
             places.endFile();
         }
+        List<DirectoryFile.Row> placeRows = places.rows();
+        organisations.assign(
+                stored.with(new DirectoryRows(placeRows, List.of())).places());
         PeopleReader people = new PeopleReader(
                 known,
+                organisations,
                 stored.people(),
                 formerStaff,
                 roles,
                 !offline || !known.compounds().isEmpty());
         afterPlaces.forEach(step -> step.accept(people));
         withoutAreas.forEach(people::read);
-        DirectoryRows rows = new DirectoryRows(people.withGrids(places.rows(), stored), people.rows());
+        DirectoryRows rows = new DirectoryRows(people.withGrids(placeRows, stored), people.rows());
         budget.take(IMPORTED_ROW_BYTES * (rows.places().size() + rows.people().size()));
-        return new Result(rows, findings.toReading());
+        return new Result(rows, organisations.added(), findings.toReading());
     }
 
     private List<DirectoryTable> tablesOf(NamedFile file) {
@@ -144,7 +170,11 @@ final class DirectoryReader {
             String name = sheet.name().isEmpty() ? String.valueOf(i + 1) : sheet.name();
             String label = sheets.size() == 1 ? file.name() : "%s [%s]".formatted(file.name(), name);
             if (sheets.size() == 1 || isWanted(label, sheet)) {
-                Table.findAll(sheet, header -> Field.of(header).isPresent() || roles.contains(header))
+                Table.findAll(
+                                sheet,
+                                header -> Field.of(header).isPresent()
+                                        || roles.contains(header)
+                                        || ShopColumns.isHeader(header))
                         .forEach(table -> tables.add(new DirectoryTable(file.name(), label, table, roles, findings)));
             }
         }

@@ -340,7 +340,8 @@ final class DirectoryTable {
             row.readAs(column.name(), text, row.above(column));
             return row.above(column);
         }
-        if (NOTHING.contains(text)) {
+        // An office that is none differs from an empty one, which is the compound's.
+        if (NOTHING.contains(text) && !columnsOf(Field.OFFICE).contains(column)) {
             row.readAs(column.name(), text, "");
             row.markEmpty(column);
             return "";

@@ -15,17 +15,22 @@ import org.bandeng.community.DirectoryCache;
 import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.community.DirectoryFile;
 import org.bandeng.community.Grid;
+import org.bandeng.community.Organisation;
+import org.bandeng.community.OrganisationId;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.PeopleFile;
+import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffContacts;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.Sql;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
  * Saves rows of places and people inside the caller's transaction, which must have {@link #lock locked} the directory. The
- * number of statements does not depend on the number of rows.
+ * number of statements depends only on the number of organisations.
  */
 @Repository
 @RequiredArgsConstructor
@@ -36,6 +41,7 @@ class DirectoryWriter {
     private final Sql sql;
     private final DirectoryCache cache;
     private final StaffContacts contacts;
+    private final OrganisationRepository organisations;
 
     private record Stored(long id, long parent, String name) {}
 
@@ -49,8 +55,21 @@ class DirectoryWriter {
         return sql.execute("lock table place in share row exclusive mode").then(cache.changed(Part.PLACES));
     }
 
+    /** Returns the ids of the rows' communities and employers by their names. A place's new office is added with the place. */
+    Mono<Map<String, OrganisationId>> saveOrganisations(DirectoryRows rows, Map<String, Organisation.Kind> added) {
+        return Flux.fromIterable(rows.places())
+                .map(DirectoryFile.Row::community)
+                .concatWith(Flux.fromIterable(rows.people()).map(PeopleFile.Row::employer))
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .concatMap(name -> organisations
+                        .findOrAdd(name, added.getOrDefault(name, Organisation.Kind.COMPANY))
+                        .map(id -> Map.entry(name, id)))
+                .collectMap(Map.Entry::getKey, Map.Entry::getValue);
+    }
+
     /** Inserts or updates the places in the rows, and inserts those around them. Other places remain unchanged. */
-    Mono<Void> savePlaces(List<DirectoryFile.Row> rows) {
+    Mono<Void> savePlaces(List<DirectoryFile.Row> rows, Map<String, OrganisationId> communities) {
         Map<List<String>, Enum<?>> grids = new LinkedHashMap<>();
         Map<List<String>, Enum<?>> places = new LinkedHashMap<>();
         for (DirectoryFile.Row row : rows) {
@@ -64,7 +83,21 @@ class DirectoryWriter {
         return rows.isEmpty()
                 ? Mono.empty()
                 : saveTree("grid", grids)
-                        .flatMap(gridIds -> saveTree("place", places).flatMap(ids -> saveValues(rows, ids, gridIds)));
+                        .flatMap(gridIds -> saveTree("place", places).delayUntil(ids -> saveValues(rows, ids, gridIds)))
+                        .flatMap(ids -> organisations.saveCommunities(links(
+                                rows,
+                                row -> new PlaceId(ids.getOrDefault(row.path(), 0L)),
+                                DirectoryFile.Row::community,
+                                communities)));
+    }
+
+    /** Returns the organisation of each place or person whose rows name one. */
+    private static <R, K> Map<K, OrganisationId> links(
+            List<R> rows, Function<R, K> key, Function<R, String> name, Map<String, OrganisationId> ids) {
+        Map<K, OrganisationId> links = new HashMap<>();
+        rows.forEach(
+                row -> Optional.ofNullable(ids.get(name.apply(row))).ifPresent(id -> links.put(key.apply(row), id)));
+        return links;
     }
 
     /** Returns the id of each path. The ids are drawn first, so that new rows keep the file's order and know their parents. */
@@ -129,7 +162,7 @@ class DirectoryWriter {
     }
 
     /** Replaces the area roles of each person in the rows. Other people keep theirs, and nobody who has left comes back. */
-    Mono<Void> savePeople(List<PeopleFile.Row> rows) {
+    Mono<Void> savePeople(List<PeopleFile.Row> rows, Map<String, OrganisationId> employers) {
         Map<String, String> names = new LinkedHashMap<>();
         rows.forEach(row -> names.putIfAbsent(row.code(), row.name()));
         return releaseCodes(names.keySet())
@@ -137,6 +170,11 @@ class DirectoryWriter {
                 .delayUntil(ids -> findAccounts(names, ids))
                 .delayUntil(ids -> drawIds("staff", names.keySet(), ids))
                 .delayUntil(ids -> saveStaff(names, ids))
+                .delayUntil(ids -> organisations.saveEmployers(links(
+                        rows,
+                        row -> new StaffId(ids.getOrDefault(row.code(), 0L)),
+                        PeopleFile.Row::employer,
+                        employers)))
                 .delayUntil(ids -> contacts.savePhones(rows.stream()
                         .filter(row -> !row.phone().isEmpty())
                         .collect(Collectors.toMap(

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.bandeng.community.Trade;
+import org.bandeng.directory.importer.ColumnMapping.Dialect;
 
 /**
  * Keeps a contractor's name with the titles of its people, so that the 驻点维保（日立电梯） is asked about lifts. The office's own
@@ -53,6 +54,9 @@ final class Employers {
 
     /** Returns a row's title with its contractor, unless that would give the person a trade which is not theirs. */
     String completed(DirectoryRow row, String title) {
+        if (row.is(Dialect.EXPORT) && row.table().headerOf(Field.EMPLOYER).equals(Field.EMPLOYER.code())) {
+            return title;
+        }
         String employer =
                 isOffice(row.above(Field.EMPLOYER)) ? row.cell(Field.EMPLOYER) : row.continuedCell(Field.EMPLOYER);
         String name = LEGAL_FORM.matcher(employer).replaceAll("").strip();
@@ -61,7 +65,9 @@ final class Employers {
         }
         String longer = UsualRoles.withDetail(title, name);
         String header = row.table().headerOf(Field.EMPLOYER);
-        boolean settled = storedTitles.contains(title) && Trade.of(title).equals(Trade.of(longer));
+        boolean settled = storedTitles.contains(title)
+                && !storedTitles.contains(longer)
+                && Trade.of(title).equals(Trade.of(longer));
         if (settled || isOffice(employer) || longer.length() > MAX_TITLE_LENGTH || !fits(title, Trade.of(longer))) {
             row.notice(header, Notice.EMPLOYER_LEFT_OUT, DirectoryTable.excerpt(employer));
             return title;
@@ -73,7 +79,7 @@ final class Employers {
     }
 
     /** Not every property company has 物业 in its name, but 绿城环境 with a steward is one, and so is 万科 with two trades. */
-    private boolean isOffice(String employer) {
+    boolean isOffice(String employer) {
         Set<Trade> named = Trade.of(employer);
         boolean service = named.stream().anyMatch(trade -> !trade.isGeneral() && !TECHNICAL.contains(trade));
         return OFFICE.matcher(employer).find()

@@ -25,6 +25,7 @@ enum Field implements Coded {
     BRANCH("", "支部 党支部 网格党支部"),
     GRID("网格", "网格号 网格编号 责任网格 负责网格"),
     MICRO_GRID("", "微网格 微网格号 微网格编号"),
+    COMMUNITY("社区", "居委会 社区居委会 村居 村/社区 社区/村"),
     NAME("姓名", "名字 人员 人员姓名 员工 员工姓名 工作人员 值班人 值班人员"),
     /** A column of names whose header is their role. */
     HOLDER(
@@ -33,7 +34,7 @@ enum Field implements Coded {
     ROLE("职务", "职位 岗位 角色 担任职务 工作岗位 职务/岗位 岗位/职务 工种 jobtitle"),
     /** A department or a list of tasks. It tells the trade where the title does not. */
     DEPARTMENT("", ""),
-    /** The company that a person works for. */
+    /** The organisation that a person works for. */
     EMPLOYER("", ""),
     SCOPE(
             "管哪里",
@@ -50,10 +51,11 @@ enum Field implements Coded {
     /** It is not imported, but it shows that the rows are about residents. */
     ROOM("", "房号 房间号 房间 室号 室 户号 门牌号 户室号 房屋编号 room"),
     /** It only helps to find the header. */
-    OTHER("", "序号 编号 备注 性别 年龄 户数 层数 楼层 楼栋数 人数 社区 街道 户主 业主 身份证号 政治面貌 no remarks notes");
+    OTHER("", "序号 编号 备注 性别 年龄 户数 层数 楼层 楼栋数 人数 街道 户主 业主 身份证号 政治面貌 no remarks notes");
 
-    static final List<Field> OF_PLACES = List.of(COMPOUND, BUILDING, UNIT, SPOT, ALIASES, OFFICE, POSITION, GRID);
-    static final List<Field> OF_PEOPLE = List.of(NAME, ROLE, SCOPE, RANK, DUTY, CODE, PHONE);
+    static final List<Field> OF_PLACES =
+            List.of(COMPOUND, BUILDING, UNIT, SPOT, ALIASES, OFFICE, POSITION, GRID, COMMUNITY);
+    static final List<Field> OF_PEOPLE = List.of(NAME, ROLE, SCOPE, RANK, DUTY, CODE, PHONE, EMPLOYER);
 
     private static final ColumnNames<Field> NAMES = new ColumnNames<>(Stream.of(values())
             .collect(Collectors.toMap(field -> field, field -> field.code() + " " + field.own + " " + field.usual)));

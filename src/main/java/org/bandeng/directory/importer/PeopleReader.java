@@ -46,10 +46,13 @@ final class PeopleReader {
     private final Map<String, String> phonesInTable = new HashMap<>();
     private final PhoneReader phones;
     private final HeldPosts held;
+    private final Namesakes namesakes;
+    private final EmployerReader employers;
 
     /** @param roles the roles that get tickets; empty if they are not to be checked */
     PeopleReader(
             KnownPlaces known,
+            KnownOrganisations organisations,
             List<PeopleFile.Row> stored,
             Set<String> formerStaff,
             Set<String> roles,
@@ -58,11 +61,13 @@ final class PeopleReader {
         this.formerStaff = formerStaff;
         this.roles = roles;
         names = new PersonNames(stored);
-        scopes = new ScopeReader(known, stored, checkScopes);
+        scopes = new ScopeReader(known, organisations, stored, checkScopes);
         hints = new CompoundHints(known);
         stored.forEach(row -> this.stored.put(keyOf(row), row));
         phones = new PhoneReader(stored);
         held = new HeldPosts(stored);
+        namesakes = new Namesakes(known, phones, stored);
+        employers = new EmployerReader(organisations, stored);
     }
 
     void read(DirectoryTable table) {
@@ -71,7 +76,7 @@ final class PeopleReader {
         RoleReader titles = startTable(rows);
         for (DirectoryRow row : rows) {
             boolean blank = Stream.of(Field.values())
-                    .filter(field -> field.isImported() && field != Field.PHONE)
+                    .filter(field -> field.isImported() && field != Field.PHONE && field != Field.COMMUNITY)
                     .allMatch(field -> row.cell(field).isEmpty());
             if (blank) {
                 row.notice("", Notice.NOTHING_IN_ROW, "");
@@ -89,7 +94,7 @@ final class PeopleReader {
 
     /** Reads the people in a table of places. */
     void read(Map<DirectoryRow, List<Node>> placesByRow) {
-        RoleReader titles = startTable(List.of());
+        RoleReader titles = startTable(List.copyOf(placesByRow.keySet()));
         for (Map.Entry<DirectoryRow, List<Node>> each : placesByRow.entrySet()) {
             readHolders(each.getKey(), titles, () -> each.getValue().stream()
                     .map(Node::fullName)
@@ -102,8 +107,10 @@ final class PeopleReader {
 
     List<PeopleFile.Row> rows() {
         held.askForOmitted().forEach(post -> posts.putIfAbsent(keyOf(post), post));
+        Map<String, String> employerByCode = employers.settle();
         return posts.values().stream()
-                .map(row -> row.withPhone(phones.of(row.code())))
+                .map(row ->
+                        row.withPhone(phones.of(row.code())).withEmployer(employerByCode.getOrDefault(row.code(), "")))
                 .toList();
     }
 
@@ -124,7 +131,8 @@ final class PeopleReader {
                     && IntStream.rangeClosed(1, path.size()).noneMatch(end -> inGrids.contains(path.subList(0, end)))) {
                 rows.put(
                         path,
-                        new DirectoryFile.Row(path, row.kinds(), row.aliases(), row.position(), grid, row.office()));
+                        new DirectoryFile.Row(
+                                path, row.kinds(), row.aliases(), row.position(), grid, row.office(), row.community()));
             }
         }
         return List.copyOf(rows.values());
@@ -138,7 +146,10 @@ final class PeopleReader {
         held.startTable(posts.values());
         Set<String> storedTitles =
                 stored.values().stream().map(PeopleFile.Row::role).collect(Collectors.toSet());
-        return new RoleReader(roles, scopes, hints, new Employers(rows, storedTitles), held);
+        Employers ofTable = new Employers(rows, storedTitles);
+        employers.startTable(ofTable);
+        namesakes.startTable(rows);
+        return new RoleReader(roles, scopes, hints, ofTable, held);
     }
 
     /** Lists and ranges let few rows give many roles. */
@@ -151,13 +162,14 @@ final class PeopleReader {
 
     private void readNamed(DirectoryRow row, RoleReader titles) {
         Optional<String> name = row.cellOrAbove(Field.NAME);
-        List<Person> people = name.map(written -> names.read(row, row.table().headerOf(Field.NAME), written))
+        Column column = row.table().columnsOf(Field.NAME).get(0);
+        List<Person> people = name.map(written -> peopleIn(row, column, written, () -> scopes.read(row)))
                 .orElse(List.of());
         if (name.equals(Optional.of(""))) {
             // The row is refused, and a missing title is reported with it.
             titles.rolesIn(row);
         }
-        phones.read(row, row.table().columnsOf(Field.NAME).get(0), people);
+        phones.read(row, column, people);
         add(row, people, code -> titles.rolesOf(row, code), () -> scopes.read(row));
     }
 
@@ -169,11 +181,15 @@ final class PeopleReader {
             }
             List<String> named = row.table().has(Field.ROLE) ? titles.rolesIn(row) : titles.roleOfColumn(row, column);
             if (!named.isEmpty()) {
-                List<Person> people = names.read(row, column.name(), row.cell(column));
+                List<Person> people = peopleIn(row, column, row.cell(column), areas);
                 phones.read(row, column, people);
                 add(row, people, code -> named, areas);
             }
         }
+    }
+
+    private List<Person> peopleIn(DirectoryRow row, Column column, String written, Supplier<List<String>> areas) {
+        return names.read(row, column.name(), written, all -> namesakes.narrow(row, column, all, areas));
     }
 
     private void add(
@@ -189,6 +205,7 @@ final class PeopleReader {
             int rank = DutyReader.rank(row);
             String duty = Rota.isIn(row) ? "" : duties.duty(row);
             for (String role : titles.apply(person.code())) {
+                employers.read(row, person, role);
                 (ScopeReader.namesAreas(row.table()) ? areas.get() : keptAreas(row, person, role))
                         .forEach(area ->
                                 add(row, new PeopleFile.Row(person.code(), person.name(), role, area, rank, duty)));
@@ -258,6 +275,7 @@ final class PeopleReader {
         }
         if (posts.size() <= Spreadsheets.MAX_ROWS) {
             posts.put(keyOf(post), post);
+            namesakes.add(post);
         }
     }
 

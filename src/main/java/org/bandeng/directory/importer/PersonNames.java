@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,8 +45,12 @@ final class PersonNames {
         return PADDING.matcher(CellText.oneLine(name)).replaceAll("");
     }
 
-    /** Returns the people in a cell; empty if it has an error or waits for an answer. */
-    List<Person> read(DirectoryRow row, String column, String written) {
+    /**
+     * Returns the people in a cell; empty if it has an error or waits for an answer.
+     *
+     * @param narrow returns those of some namesakes whom the row may mean
+     */
+    List<Person> read(DirectoryRow row, String column, String written, UnaryOperator<List<Person>> narrow) {
         if (!row.is(Dialect.EXPORT) && VACANT.matcher(written).matches()) {
             row.notice(column, Notice.VACANT, written);
             return List.of();
@@ -61,7 +66,8 @@ final class PersonNames {
             return List.of();
         }
         List<Person> people = names.stream()
-                .flatMap(name -> (code.isEmpty() ? find(row, column, name) : numbered(row, code, name)).stream())
+                .flatMap(
+                        name -> (code.isEmpty() ? find(row, column, name, narrow) : numbered(row, code, name)).stream())
                 .toList();
         people.forEach(this::remember);
         if (people.size() == names.size()) {
@@ -86,25 +92,42 @@ final class PersonNames {
         return names;
     }
 
-    private Optional<Person> find(DirectoryRow row, String column, String name) {
-        Set<Person> namesakes = byName.getOrDefault(CellText.fold(name), Set.of());
-        if (byCode.containsKey(name) || namesakes.isEmpty()) {
+    private Optional<Person> find(DirectoryRow row, String column, String name, UnaryOperator<List<Person>> narrow) {
+        List<Person> all = List.copyOf(byName.getOrDefault(CellText.fold(name), Set.of()));
+        if (all.isEmpty() || (byCode.containsKey(name) && !row.is(Dialect.OFFICE))) {
             return Optional.of(new Person(name, name));
         }
-        Optional<Person> unnumbered =
-                namesakes.stream().filter(each -> each.code.equals(each.name)).findFirst();
-        if (unnumbered.isPresent()) {
-            return unnumbered;
+        List<Person> namesakes = row.is(Dialect.OFFICE) ? narrow.apply(all) : all;
+        if (namesakes.isEmpty()) {
+            return Optional.of(another(name));
         }
+        if (namesakes.size() == 1 && all.size() > 1) {
+            return Optional.of(namesakes.get(0));
+        }
+        return namesakes.stream()
+                .filter(each -> each.code.equals(each.name) || each.code.equals(name))
+                .filter(any -> namesakes.stream().noneMatch(each -> each.code.startsWith(name + "-")))
+                .findFirst()
+                .or(() -> ask(row, column, name, namesakes));
+    }
+
+    /** A namesake without a staff number gets one: 王芳-2. */
+    private Person another(String name) {
+        String code = name;
+        for (int number = 2; byCode.containsKey(code); number++) {
+            code = name + "-" + number;
+        }
+        return new Person(code, name);
+    }
+
+    private Optional<Person> ask(DirectoryRow row, String column, String name, List<Person> namesakes) {
         List<String> codes = namesakes.stream().map(Person::code).toList();
         // In the own formats, a row without a staff number has always been another person.
         String likely = !row.is(Dialect.OFFICE) ? NEW_PERSON : codes.size() == 1 ? codes.get(0) : "";
         List<String> options =
                 Stream.concat(codes.stream(), Stream.of(NEW_PERSON)).toList();
         String answer = row.ask(column, Kind.WHICH_PERSON, new Options(options, likely, false), name);
-        return answer.equals(NEW_PERSON)
-                ? Optional.of(new Person(name, name))
-                : Optional.ofNullable(byCode.get(answer));
+        return answer.equals(NEW_PERSON) ? Optional.of(another(name)) : Optional.ofNullable(byCode.get(answer));
     }
 
     /** Excel drops the zeros of 007, and a new list may count from 1 again. Either would mix people up. */

@@ -31,21 +31,34 @@ final class PhoneReader {
         return phones.getOrDefault(code, "");
     }
 
-    /** Takes a person's first number. An empty or unreadable cell leaves the stored one, and refuses no file. */
-    void read(DirectoryRow row, Column owner, List<Person> people) {
-        List<Column> filled = row.table().columnsOf(Field.PHONE).stream()
+    /** Returns the first number that a row gives for the person in a column. */
+    static Optional<String> numberIn(DirectoryRow row, Column owner) {
+        return parts(row, filledColumns(row, owner)).stream()
+                .filter(written -> !PhoneNumber.hasStrayDigits(written))
+                .flatMap(written -> StaffContacts.numberIn(written).stream())
+                .findFirst();
+    }
+
+    private static List<Column> filledColumns(DirectoryRow row, Column owner) {
+        return row.table().columnsOf(Field.PHONE).stream()
                 .filter(column -> !row.cell(column).isEmpty()
                         && row.table().mapping().ownerOf(column).equals(Optional.of(owner)))
                 .toList();
-        List<String> parts = filled.stream()
+    }
+
+    private static List<String> parts(DirectoryRow row, List<Column> filled) {
+        return filled.stream()
                 .flatMap(column -> Stream.of(
                         PhoneNumber.withoutRemarks(row.cell(column)).split("[、,，;；/\\n]|(?<=[0-9]{7})\\s+", -1)))
                 .filter(written -> written.chars().anyMatch(Character::isDigit))
                 .toList();
-        Optional<String> number = parts.stream()
-                .filter(written -> !PhoneNumber.hasStrayDigits(written))
-                .flatMap(written -> StaffContacts.numberIn(written).stream())
-                .findFirst();
+    }
+
+    /** Takes a person's first number. An empty or unreadable cell leaves the stored one, and refuses no file. */
+    void read(DirectoryRow row, Column owner, List<Person> people) {
+        List<Column> filled = filledColumns(row, owner);
+        List<String> parts = parts(row, filled);
+        Optional<String> number = numberIn(row, owner);
         if (number.isPresent() && people.size() == 1) {
             Person person = people.get(0);
             String kept = firstNumbersInTable.computeIfAbsent(person.code(), code -> number.get());

@@ -64,7 +64,9 @@ final class PlacePathReader {
         compound = row.cell(Field.COMPOUND);
         building = row.cell(Field.BUILDING);
         unit = row.cell(Field.UNIT);
-        spot = row.cell(Field.SPOT);
+        boolean shopNumber = row.cell(Field.SPOT).matches("[0-9]+")
+                && row.table().headerOf(Field.SPOT).endsWith("号");
+        spot = row.cell(Field.SPOT) + (shopNumber ? "号" : "");
         unitCount = row.cell(Field.UNIT_COUNT);
         if (row.is(Dialect.OFFICE)
                 && (NO_UNITS.matcher(unit).matches()

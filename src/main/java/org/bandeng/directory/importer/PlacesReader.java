@@ -12,11 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.DirectoryFile;
 import org.bandeng.community.Grid;
@@ -41,12 +40,11 @@ final class PlacesReader {
     private static final Pattern ALIAS_SEPARATOR = Pattern.compile(
             "[|｜\\n\\t]|(?<![0-9])[、,，;；/]|[、,，;；/](?![0-9])|(?<=\\p{IsHan}{2})[ 　]{1,9}(?=\\p{IsHan}{2})");
 
-    private static final Pattern BARE_NUMBER = Pattern.compile("[0-9]{1,3}|[一二三四五六七八九十]{1,3}");
-
-    private static final int MAX_GRID_LENGTH = 300;
-
     private final KnownPlaces known;
+    private final KnownOrganisations organisations;
     private final CompoundHints hints;
+    private final GridReader grids;
+    private final CompoundValues compounds;
     private final Map<List<String>, DirectoryFile.Row> stored = new HashMap<>();
     private final Map<Node, Stated> ofEarlierFiles = new LinkedHashMap<>();
     private final Map<Node, Stated> ofThisFile = new LinkedHashMap<>();
@@ -54,7 +52,10 @@ final class PlacesReader {
     /** What files say about a place. The values are written as in the export. */
     private record Stated(List<Place.Kind> kinds, Map<Field, String> values) {}
 
-    PlacesReader(KnownPlaces known, List<DirectoryFile.Row> stored) {
+    PlacesReader(KnownPlaces known, KnownOrganisations organisations, List<DirectoryFile.Row> stored) {
+        this.organisations = organisations;
+        this.grids = new GridReader(known, stored);
+        this.compounds = new CompoundValues(organisations, stored);
         this.known = known;
         this.hints = new CompoundHints(known);
         stored.forEach(row -> this.stored.put(row.path(), row));
@@ -65,6 +66,7 @@ final class PlacesReader {
         Map<DirectoryRow, List<Node>> placesByRow = new LinkedHashMap<>();
         Map<String, Optional<String>> hintByHeading = new HashMap<>();
         Set<List<String>> written = new HashSet<>();
+        Set<DirectoryRow> continued = new HashSet<>();
         for (DirectoryRow row : table.rows(hints::isCompound)) {
             PlacePathReader path = new PlacePathReader(
                     known, row, () -> hintByHeading.computeIfAbsent(row.heading(), any -> hints.of(row)));
@@ -81,13 +83,40 @@ final class PlacesReader {
                 units.forEach(unit -> add(row, unit, new EnumMap<>(Field.class)));
             }
             placesByRow.put(row, places.stream().map(Named::node).toList());
+            if (path.isContinued()) {
+                continued.add(row);
+            }
             // Ranges let few rows name many places.
             if (Math.max(ofThisFile.size(), ofEarlierFiles.size()) > Spreadsheets.MAX_ROWS) {
                 row.mistake("", Kind.TOO_MANY, String.valueOf(Spreadsheets.MAX_ROWS));
                 break;
             }
         }
+        grids.read(placesByRow, continued).forEach((row, grid) -> placesByRow.getOrDefault(row, List.of()).stream()
+                .filter(ofThisFile::containsKey)
+                .forEach(place -> state(row, place, Field.GRID, grid)));
+        completeCompounds(placesByRow);
         return placesByRow;
+    }
+
+    /** Gives each compound what the rows of its buildings say about it. */
+    private void completeCompounds(Map<DirectoryRow, List<Node>> placesByRow) {
+        Map<Node, Map<Node, CompoundValues.Part>> byCompound = new LinkedHashMap<>();
+        placesByRow.forEach((row, places) -> places.forEach(
+                place -> Optional.ofNullable(ofThisFile.get(place)).ifPresent(stated -> byCompound
+                        .computeIfAbsent(place.compound(), any -> new LinkedHashMap<>())
+                        .putIfAbsent(place, new CompoundValues.Part(row, place.path(), stated.kinds, stated.values)))));
+        byCompound.forEach((compound, parts) -> compounds
+                .takeFrom(List.copyOf(parts.values()))
+                .forEach((field, value) -> {
+                    ofThisFile
+                            .computeIfAbsent(
+                                    compound,
+                                    any -> new Stated(List.of(Place.Kind.COMPOUND), new EnumMap<>(Field.class)))
+                            .values
+                            .put(field, value);
+                    known.addAliases(compound, field == Field.ALIASES ? parts(value, "\\|") : List.of());
+                }));
     }
 
     private static List<Named> withoutRetired(DirectoryRow row, List<Named> places) {
@@ -112,16 +141,24 @@ final class PlacesReader {
 
     List<DirectoryFile.Row> rows() {
         List<DirectoryFile.Row> rows = new ArrayList<>();
+        Map<Node, Stated> compoundsFirst = new LinkedHashMap<>();
         ofEarlierFiles.forEach((node, stated) -> {
+            Optional.ofNullable(ofEarlierFiles.get(node.compound()))
+                    .ifPresent(own -> compoundsFirst.put(node.compound(), own));
+            compoundsFirst.put(node, stated);
+        });
+        compoundsFirst.forEach((node, stated) -> {
             Map<Field, String> values = storedValues(node);
             values.putAll(stated.values);
+            values.remove(Field.OFFICE, CompoundValues.NO_COMPANY);
             rows.add(new DirectoryFile.Row(
                     node.path(),
                     stated.kinds,
                     parts(values.getOrDefault(Field.ALIASES, ""), "\\|"),
                     Position.parse(values.getOrDefault(Field.POSITION, "")).orElse(null),
                     parts(values.getOrDefault(Field.GRID, ""), Grid.SEPARATOR),
-                    values.getOrDefault(Field.OFFICE, "")));
+                    values.getOrDefault(Field.OFFICE, ""),
+                    values.getOrDefault(Field.COMMUNITY, "")));
         });
         return rows;
     }
@@ -137,46 +174,58 @@ final class PlacesReader {
     }
 
     private void add(DirectoryRow row, Named place, Map<Field, String> values) {
-        Stated earlier = ofThisFile.putIfAbsent(place.node(), new Stated(place.kinds(), values));
-        if (earlier != null) {
+        if (ofThisFile.putIfAbsent(place.node(), new Stated(place.kinds(), values)) != null) {
             row.notice("", Notice.REPEATED, place.node().fullName());
-            values.forEach((field, value) -> earlier.values.merge(field, value, (first, next) -> {
-                if (field == Field.ALIASES) {
-                    return String.join("|", new LinkedHashSet<>(parts(first + "|" + next, "\\|")));
-                }
-                if (!first.isEmpty() && !next.isEmpty() && !first.equals(next)) {
-                    // The rows of two places that were merged since may differ. The merge has settled that.
-                    if (place.node().hasFormerNames()) {
-                        return storedValues(place.node()).getOrDefault(field, first);
-                    }
-                    row.mistake(field, Kind.CONFLICT, place.node().fullName(), first, next);
-                }
-                return first.isEmpty() ? next : first;
-            }));
+            values.forEach((field, value) -> state(row, place.node(), field, value));
         }
     }
 
-    /** The export's format has always emptied the position and the grid if it lacks their columns. */
+    /** Joins a value with what earlier rows say about a place that was added. */
+    private void state(DirectoryRow row, Node place, Field field, String value) {
+        Objects.requireNonNull(ofThisFile.get(place)).values.merge(field, value, (first, next) -> {
+            if (field == Field.ALIASES) {
+                return String.join("|", new LinkedHashSet<>(parts(first + "|" + next, "\\|")));
+            }
+            if (!first.isEmpty() && !next.isEmpty() && !first.equals(next)) {
+                // The rows of two places that were merged since may differ. The merge has settled that.
+                if (place.hasFormerNames()) {
+                    return storedValues(place).getOrDefault(field, first);
+                }
+                row.mistake(field, Kind.CONFLICT, place.fullName(), first, next);
+            }
+            return first.isEmpty() ? next : first;
+        });
+    }
+
+    /** The export's format has always emptied the position if it lacks that column. */
     private Map<Field, String> values(DirectoryRow row, Node place, boolean continued) {
         ColumnMapping columns = row.table().mapping();
-        Function<Field, String> cell = continued ? row::continuedCell : row::cell;
         Map<Field, String> values = new EnumMap<>(Field.class);
         if (columns.has(Field.ALIASES)) {
-            List<String> aliases = aliases(row, place);
+            List<String> aliases = ShopColumns.withAddress(row, place, aliases(row, place));
             known.addAliases(place, aliases);
             values.put(Field.ALIASES, String.join("|", aliases));
         }
         if (columns.has(Field.OFFICE)) {
-            String office = cell.apply(Field.OFFICE);
-            values.put(Field.OFFICE, row.is(Dialect.EXPORT) ? office : CellText.oneLine(office));
+            values.put(Field.OFFICE, office(row, continued));
         }
         if (row.is(Dialect.EXPORT) || columns.has(Field.POSITION, Field.LONGITUDE, Field.LATITUDE)) {
             values.put(Field.POSITION, position(row));
         }
-        if (row.is(Dialect.EXPORT) || columns.has(Field.BRANCH, Field.GRID, Field.MICRO_GRID)) {
-            values.put(Field.GRID, grid(row, cell));
-        }
         return values;
+    }
+
+    private String office(DirectoryRow row, boolean continued) {
+        String written = continued && !KnownOrganisations.isNone(row.above(Field.OFFICE))
+                ? row.continuedCell(Field.OFFICE)
+                : row.cell(Field.OFFICE);
+        if (KnownOrganisations.isNone(written)) {
+            row.readAs(Field.OFFICE, written, "");
+            return CompoundValues.NO_COMPANY;
+        }
+        String office = row.is(Dialect.EXPORT) ? written : CellText.oneLine(written);
+        organisations.addOffice(office);
+        return office;
     }
 
     private List<String> aliases(DirectoryRow row, Node place) {
@@ -209,45 +258,6 @@ final class PlacesReader {
             return "";
         }
         return plain;
-    }
-
-    private String grid(DirectoryRow row, Function<Field, String> cell) {
-        String written = Stream.of(Field.BRANCH, Field.GRID, Field.MICRO_GRID)
-                .map(field -> gridName(row, field, cell.apply(field)))
-                .filter(name -> !name.isEmpty())
-                .collect(Collectors.joining(Grid.SEPARATOR));
-        List<String> names =
-                Stream.of(written.split(Grid.SEPARATOR, -1)).map(String::strip).toList();
-        if (written.isEmpty()
-                || names.size() > Grid.Kind.values().length
-                || names.contains("")
-                || written.length() > MAX_GRID_LENGTH) {
-            if (!written.isEmpty()) {
-                row.mistake(Field.GRID, Kind.GRID, DirectoryTable.excerpt(written));
-            }
-            return "";
-        }
-        String fullName = String.join(Grid.SEPARATOR, names);
-        List<String> matches = row.is(Dialect.EXPORT) ? List.of() : known.grids(fullName);
-        if (matches.isEmpty()) {
-            known.addGrid(names);
-            return fullName;
-        }
-        String meant = matches.size() == 1
-                ? matches.get(0)
-                : row.ask(row.table().headerOf(Field.GRID), Kind.WHICH_AREA, new Options(matches, "", false), fullName);
-        row.readAs(Field.GRID, fullName, meant.isEmpty() ? fullName : meant);
-        return meant;
-    }
-
-    /** Gives a bare number its word. */
-    static String gridName(DirectoryRow row, Field field, String written) {
-        if (row.is(Dialect.EXPORT) || !BARE_NUMBER.matcher(written).matches()) {
-            return written;
-        }
-        String name = "第" + written + (field == Field.BRANCH ? "支部" : field == Field.GRID ? "网格" : "微网格");
-        row.readAs(field, written, name);
-        return name;
     }
 
     private static List<String> parts(String text, String separator) {

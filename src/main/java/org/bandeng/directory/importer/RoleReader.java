@@ -116,7 +116,9 @@ final class RoleReader {
         return Stream.concat(
                         cells,
                         Stream.of(
-                                UsualRoles.departmentIn(row.cell(Field.EMPLOYER)), row.heading(), scopes.tasksIn(row)))
+                                UsualRoles.departmentIn(row.cell(Field.EMPLOYER)),
+                                hints.isCompound(row.heading()) ? "" : row.heading(),
+                                scopes.tasksIn(row)))
                 .toList();
     }
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class ScopeReader {
 
     private static final Pattern WHOLE_COMMUNITY =
-            Pattern.compile("全部|所有|全域|全区|不限|all|(?:全|整个|本)(?:社区|辖区)|(?:全部|所有|各)小区");
+            Pattern.compile("全部|所有|全域|全区|不限|all|(?:全|整个|本)(?:社区|辖区|镇|乡|街道)|(?:全部|所有|各)小区");
     private static final Pattern WHOLE_COMPOUND = Pattern.compile("(?:全|整个|本)(?:小区|园区)|(?:全部|所有)楼栋");
     private static final Pattern NUMBERED = Pattern.compile("[0-9一二三四五六七八九十](?:号|[#栋幢座楼]|单元|$)|除");
     private static final Pattern TASKS =
@@ -45,18 +45,20 @@ final class ScopeReader {
     private static final List<Field> GRIDS = List.of(Field.BRANCH, Field.GRID, Field.MICRO_GRID);
 
     private final KnownPlaces known;
+    private final KnownOrganisations organisations;
     private final CompoundHints hints;
     private final boolean checked;
     private final Map<String, Set<String>> storedScopesByName;
     private final Map<String, Set<String>> gridsByArea = new HashMap<>();
 
     /** @param checked false if no places are known, so that scopes can only be spelt out */
-    ScopeReader(KnownPlaces known, List<PeopleFile.Row> stored, boolean checked) {
+    ScopeReader(KnownPlaces known, KnownOrganisations organisations, List<PeopleFile.Row> stored, boolean checked) {
         this.storedScopesByName = stored.stream()
                 .collect(Collectors.groupingBy(
                         row -> CellText.fold(row.name()),
                         Collectors.mapping(PeopleFile.Row::scope, Collectors.toSet())));
         this.known = known;
+        this.organisations = organisations;
         this.hints = new CompoundHints(known);
         this.checked = checked;
     }
@@ -118,10 +120,12 @@ final class ScopeReader {
     private void rememberGrid(DirectoryRow row, List<String> areas) {
         if (ONE_GRID.matcher(row.cell(Field.GRID)).matches()) {
             String written = gridPath(row, Field.GRID, row.cell(Field.GRID));
-            List<String> meant = known.grids(written);
-            areas.forEach(area -> gridsByArea
-                    .computeIfAbsent(area, any -> new HashSet<>())
-                    .addAll(meant.isEmpty() ? List.of(written) : meant));
+            for (String area : areas) {
+                List<String> meant = GridReader.find(known, known.place(area), written);
+                gridsByArea
+                        .computeIfAbsent(area, any -> new HashSet<>())
+                        .addAll(meant.isEmpty() ? List.of(written) : meant);
+            }
         }
     }
 
@@ -135,11 +139,17 @@ final class ScopeReader {
     /** Returns a row's scope if that names no known place, so that it may name tasks; else an empty string. */
     String tasksIn(DirectoryRow row) {
         String written = row.cell(Field.SCOPE);
-        return known.has(written)
-                        || NUMBERED.matcher(written).find()
-                        || !KnownPlaces.findIn(known.compounds(), written).isEmpty()
+        return NUMBERED.matcher(written).find() || isPlace(written)
                 ? ""
-                : written;
+                : Stream.of(written.split("[、,，;；/\\s]", -1))
+                        .filter(part -> !isPlace(part))
+                        .collect(Collectors.joining("、"));
+    }
+
+    private boolean isPlace(String text) {
+        return known.has(text)
+                || known.compound(text).isPresent()
+                || !KnownPlaces.findIn(known.compounds(), text).isEmpty();
     }
 
     private String compoundOf(DirectoryRow row) {
@@ -177,7 +187,8 @@ final class ScopeReader {
             return List.of(written);
         } else if (isWholeCompound(compound, written)) {
             areas = new Lookup(row, header, compound, written).compound();
-        } else if (WHOLE_COMMUNITY.matcher(CellText.fold(written)).matches()) {
+        } else if (WHOLE_COMMUNITY.matcher(CellText.fold(written)).matches()
+                || organisations.isTown(written, row.cell(Field.EMPLOYER))) {
             row.readAs(header, written, "全社区");
             return List.of("");
         } else if (GRIDS.contains(field)) {
@@ -198,12 +209,14 @@ final class ScopeReader {
     /** Beside the name of a compound, 全部 means all of that compound. */
     private static boolean isWholeCompound(String compound, String written) {
         return WHOLE_COMPOUND.matcher(written).matches()
-                || (!compound.isEmpty() && WHOLE_COMMUNITY.matcher(written).matches() && !written.contains("区"));
+                || (!compound.isEmpty()
+                        && WHOLE_COMMUNITY.matcher(written).matches()
+                        && !written.matches(".*[区镇乡街].*"));
     }
 
     private static String gridPath(DirectoryRow row, Field smallest, String written) {
         return GRIDS.subList(0, GRIDS.indexOf(smallest) + 1).stream()
-                .map(field -> PlacesReader.gridName(row, field, field == smallest ? written : row.cell(field)))
+                .map(field -> GridReader.nameOf(row, field, field == smallest ? written : row.cell(field)))
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.joining(Grid.SEPARATOR));
     }
@@ -242,6 +255,9 @@ final class ScopeReader {
         }
 
         List<String> all(String text) {
+            if (!organisations.compoundsOf(text).isEmpty()) {
+                return organisations.compoundsOf(text);
+            }
             // A name may itself have a separator or a dash.
             Optional<String> whole = checked ? find(text) : Optional.empty();
             if (whole.isPresent() || undecided) {
@@ -250,6 +266,11 @@ final class ScopeReader {
             Set<String> areas = new LinkedHashSet<>();
             List<AreaList.Area> listed = AreaList.parse(text, this::isRange);
             for (AreaList.Area area : listed) {
+                List<String> ofCommunity = organisations.compoundsOf(area.name());
+                if (!ofCommunity.isEmpty()) {
+                    areas.addAll(ofCommunity);
+                    continue;
+                }
                 Optional<String> found = checked ? find(area.name()) : Optional.of(inCompound(area));
                 if (found.isEmpty() && !area.optional()) {
                     return fail(listed.size() == 1 && compound.isEmpty() ? text : inCompound(area));
@@ -333,7 +354,17 @@ final class ScopeReader {
             List<String> places = KnownPlaces.findIn(around, text).stream()
                     .map(Node::fullName)
                     .toList();
-            return choose(places.isEmpty() ? known.grids(text) : places, text);
+            return choose(
+                    places.isEmpty()
+                            ? GridReader.find(
+                                    known,
+                                    known.compound(
+                                            row.cell(Field.COMPOUND).isEmpty()
+                                                    ? row.above(Field.COMPOUND)
+                                                    : row.cell(Field.COMPOUND)),
+                                    text)
+                            : places,
+                    text);
         }
 
         /** For 1号楼, which several compounds have, one answer serves all rows under the same heading. */

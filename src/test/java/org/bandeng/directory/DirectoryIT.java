@@ -106,7 +106,7 @@ class DirectoryIT {
 
         assertThat(changes(files(places, PEOPLE)))
                 .extracting(change -> String.join(",", change.before()), change -> String.join(",", change.after()))
-                .containsExactly(tuple("梦园,,,,梦园小区,梦园物业,,梦园支部", "梦园,,,,梦园小区,新物业,,梦园支部"), tuple("", "梦园,2号楼,,,,,,"));
+                .containsExactly(tuple("梦园,,,,梦园小区,梦园物业,,梦园支部,", "梦园,,,,梦园小区,新物业,,梦园支部,"), tuple("", "梦园,2号楼,,,,,,,"));
         assertThat(exported("places.csv").text()).contains("梦园物业").doesNotContain("新物业", "梦园,2号楼");
     }
 

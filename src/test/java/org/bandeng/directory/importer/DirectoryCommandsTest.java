@@ -28,10 +28,10 @@ class DirectoryCommandsTest {
         assertThat(check("姓名,职务,负责楼栋\n王芳,红管家,7栋", "小区,楼号,户数\n梦园,7,48")).isZero();
 
         assertThat(out.toString(UTF_8)).isEqualTo("""
-                compound,building,unit,spot,aliases,office,position,grid
-                梦园,7号楼,,,,,,
-                name,role,scope,rank,duty,code,phone
-                王芳,红管家,梦园7号楼,1,,,
+                compound,building,unit,spot,aliases,office,position,grid,community
+                梦园,7号楼,,,,,,,
+                name,role,scope,rank,duty,code,phone,employer
+                王芳,红管家,梦园7号楼,1,,,,
                 """);
         assertThat(err.toString(UTF_8)).contains("warning: 1.csv: column 户数: left out");
     }

@@ -39,7 +39,7 @@ class DirectoryFileTest {
     void anAliasWithAListSignStaysOne() {
         DirectoryReader.Result result = read(HEADER + "梦园,1-3号楼,,,东楼、西楼,无\n");
 
-        assertThat(rows(result)).isEqualTo("梦园,1-3号楼,,,东楼、西楼,无");
+        assertThat(rows(result)).isEqualTo("梦园,1-3号楼,,,东楼、西楼");
         assertThat(warnings(result)).contains("Assumed: one name");
     }
 

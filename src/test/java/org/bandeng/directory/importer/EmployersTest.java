@@ -66,7 +66,7 @@ class EmployersTest {
 
     @Test
     void theOwnFormatMayNameEmployers() {
-        assertThat(rows(read("姓名,职务,管哪里,先后,值班时间,单位¶王强,驻点维保,幸福里,1,,日立电梯"))).isEqualTo("王强,驻点维保（日立电梯）,幸福里,1");
+        assertThat(rows(read("姓名,职务,管哪里,先后,值班时间,单位¶王强,驻点维保,幸福里,1,,日立电梯"))).isEqualTo("王强,驻点维保（日立电梯）,幸福里,1,,,,日立电梯");
     }
 
     @Test
@@ -75,12 +75,12 @@ class EmployersTest {
         DirectoryReader.Result again = new DirectoryReader(FileDirectory.demo(), stored, Readings.ROLES, Map.of())
                 .read(List.of(new DirectoryImportService.NamedFile("表.csv", "姓名,职务,单位\n王强,驻点维保,日立电梯\n李明,保洁员,洁美保洁")));
 
-        assertThat(rows(again)).isEqualTo("王强,驻点维保（日立电梯）,,1¶李明,保洁员,,1");
+        assertThat(rows(again)).isEqualTo("王强,驻点维保（日立电梯）,,1,,,,日立电梯¶李明,保洁员,,1,,,,洁美保洁");
     }
 
     @Test
     void aDepartmentEndsWithItsEmployer() {
         assertThat(rows(read("单位,部门,姓名,职务¶万和物业,工程部,何军,主管¶梦园社区,,张华,主任¶梦园社区,,王芳,副主任")))
-                .isEqualTo("何军,主管（工程部）,,1¶张华,主任,,1¶王芳,副主任,,1");
+                .isEqualTo("何军,主管（工程部）,,1¶张华,主任,,1,,,,梦园社区¶王芳,副主任,,1,,,,梦园社区");
     }
 }

@@ -18,7 +18,13 @@ create function organisation_kind(name text) returns text language sql immutable
                 when name ~ '街道|镇|乡' then 'town'
                 else 'company' end;
 
-update place set office = null where office in ('', '无', '无物业', '无物业公司', '暂无', '暂无物业', '没有', '没有物业');
+-- "No company" is no office. Inside a place that has one, it must stay, or the place would inherit that one.
+with recursive without as (
+    select id, office from place
+    where parent_id is null and coalesce(office, '') ~ '^(|无|暂无|没有|(无|暂无|没有)物业(公司)?)$'
+    union all select p.id, p.office from place p join without w on p.parent_id = w.id
+    where coalesce(p.office, '') ~ '^(|无|暂无|没有|(无|暂无|没有)物业(公司)?)$')
+update place set office = null where office = '' or id in (select id from without where office is not null);
 insert into organisation (name, kind, checked)
 select office, organisation_kind(office), false from place where office is not null group by office order by min(id);
 

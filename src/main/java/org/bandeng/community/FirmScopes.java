@@ -7,17 +7,25 @@ import java.util.Set;
 /** Narrows the scopes of those who work for a firm. A company's area ends with the places that it manages. */
 final class FirmScopes {
     private final PlaceDirectory directory;
-    private final Map<OrganisationId, Set<PlaceId>> managed = new HashMap<>();
+    private final Organisations organisations;
+    private final Map<OrganisationId, Scope.Firm> firms = new HashMap<>();
 
-    FirmScopes(PlaceDirectory directory) {
+    FirmScopes(PlaceDirectory directory, Organisations organisations) {
+        this.organisations = organisations;
         this.directory = directory;
     }
 
     Scope narrowed(Scope own, Organisation employer) {
-        Set<PlaceId> places = managed.computeIfAbsent(
-                employer.id(), id -> directory.idsOf(place -> place.office().equals(employer.name())));
-        Scope scope = own.employedBy(new Scope.Firm(employer.id(), places));
-        return employer.kind() != Organisation.Kind.COMPANY || managesAllEstates(places) ? scope : scope.within(places);
+        Scope.Firm firm = firms.computeIfAbsent(
+                employer.id(),
+                id -> new Scope.Firm(
+                        id,
+                        directory.idsOf(place -> place.office().equals(employer.name())),
+                        organisations.peopleOf(id)));
+        Scope scope = own.employedBy(firm);
+        return employer.kind() != Organisation.Kind.COMPANY || managesAllEstates(firm.managed())
+                ? scope
+                : scope.within(firm.managed());
     }
 
     /** Then a ticket without a place is in its area too. */

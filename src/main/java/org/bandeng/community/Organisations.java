@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.Organisation.Kind;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +92,7 @@ public final class Organisations {
                 .filter(this::isSeparateCompany);
     }
 
+    /** Returns whether this is a property company with a community above it, from which some tickets are kept. */
     public boolean isSeparateCompany(Organisation organisation) {
         return organisation.kind() == Kind.COMPANY && !isRunByCompany();
     }
@@ -115,10 +118,17 @@ public final class Organisations {
                 .toList();
     }
 
-    /** Returns whether this is a property company other than the office of the settings. */
+    /** Returns whether this is a property company other than the office of the settings, whoever runs the installation. */
     public boolean isCompany(@Nullable OrganisationId id) {
         return find(id).filter(found -> found.kind() == Kind.COMPANY && byId.containsKey(found.id()))
                 .isPresent();
+    }
+
+    Set<StaffId> peopleOf(OrganisationId employer) {
+        return employers.entrySet().stream()
+                .filter(each -> each.getValue().equals(employer))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the employer as it is recorded, whatever the settings say. */

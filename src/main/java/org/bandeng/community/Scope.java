@@ -17,7 +17,7 @@ public final class Scope {
      *
      * @param managed the places that it manages
      */
-    public record Firm(OrganisationId id, Set<PlaceId> managed) {}
+    public record Firm(OrganisationId id, Set<PlaceId> managed, Set<StaffId> people) {}
 
     private Scope(@Nullable Set<PlaceId> places, @Nullable Firm firm) {
         this.places = places;

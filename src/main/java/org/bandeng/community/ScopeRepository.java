@@ -47,17 +47,17 @@ public class ScopeRepository {
                 .mapNotNull(all -> all.get(staff))
                 .flatMap(scopes -> organisations
                         .current()
-                        .map(known -> known.firmOf(staff).isPresent() ? scopes.inFirm : scopes.own))
+                        .map(known -> known.firmOf(staff).isPresent() ? scopes.inFirm : scopes.ofAccount))
                 .defaultIfEmpty(Scope.EVERYWHERE);
     }
 
     /** Which of the two holds depends on a setting, which may change while they are cached. */
-    private record Scopes(Scope own, Scope inFirm) {}
+    private record Scopes(Scope ofAccount, Scope inFirm) {}
 
     private Mono<Map<StaffId, Scopes>> load() {
         return loadAreas().collect(Collectors.groupingBy(StaffPart::staff)).flatMap(areas -> places.directory()
                 .zipWhen(any -> organisations.current(), (directory, known) -> {
-                    FirmScopes firms = new FirmScopes(directory);
+                    FirmScopes firms = new FirmScopes(directory, known);
                     return areas.values().stream()
                             .collect(Collectors.toMap(
                                     rows -> rows.get(0).staff, rows -> scopes(rows, directory, known, firms)));

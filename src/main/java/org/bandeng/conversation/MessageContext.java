@@ -30,7 +30,6 @@ import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.english.EnglishWords;
 import org.bandeng.interpreter.english.LanguageChoice;
-import org.bandeng.interpreter.learned.SecrecyWish;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.question.QuestionSubject;
 import org.bandeng.notification.ChatQuestion;
@@ -279,10 +278,5 @@ public record MessageContext(
     /** Whether the resident lives at a place; null is the whole community. */
     public boolean livesAt(@Nullable PlaceId place) {
         return directory().contains(place, resident.home());
-    }
-
-    /** Returns whether the writer asks not to be named. */
-    public boolean wishesSecrecy(String words) {
-        return new SecrecyWish(reader, scripts(), release.notices()).isIn(words);
     }
 }

@@ -2,7 +2,6 @@ package org.bandeng.inbox;
 
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
-import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
@@ -34,7 +33,6 @@ public class AccessService {
     private final Transcript transcript;
     private final ConversationAccess conversations;
     private final StaffWaits waits;
-    private final OrganisationRepository organisations;
 
     /** Returns which tickets the user may see. */
     public Mono<TicketVisibility> visibilityOf(StaffUser user) {
@@ -125,9 +123,7 @@ public class AccessService {
                 .filter(any -> resident.isWithStaff())
                 .mapNotNull(visibility -> visibility.scope().firm())
                 .flatMap(firm -> waits.lastReplier(resident.id())
-                        .flatMap(replier ->
-                                organisations.current().flatMap(known -> Mono.justOrEmpty(known.employerOf(replier))))
-                        .filter(employer -> employer.id().equals(firm.id()))
+                        .filter(firm.people()::contains)
                         .switchIfEmpty(ValidationException.error("community-conversation")))
                 .then();
     }

@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.community.Scope;
+import org.bandeng.community.StaffId;
 import org.bandeng.conversation.history.Transcript.LinkedMessage;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
@@ -124,7 +126,8 @@ final class ConversationVisibility {
         for (Exchange exchange : exchanges) {
             List<Ticket> about = ticketsOf(exchange);
             Instant at = exchange.first.at();
-            boolean own = exchange.isBy("staff") && Objects.equals(exchange.first.staff(), visibility.staff());
+            boolean own = exchange.isBy("staff")
+                    && (Objects.equals(exchange.first.staff(), visibility.staff()) || isOfFirm(exchange));
             // What the bot has answered was not said to the firm's colleague.
             boolean answers = exchange.isBy("resident")
                     && at.isBefore(answersUntil)
@@ -134,11 +137,17 @@ final class ConversationVisibility {
                     ? about.stream().allMatch(visibility::mayWorkOn)
                     : own || answers || !(inFirm() || mayConcernHiddenTicket(at));
             if (!exchange.visible) {
-                answersUntil = exchange.hasTicket || exchange.isBy("staff") ? Instant.MIN : answersUntil;
+                answersUntil = exchange.hasTicket || exchange.isBy("staff") || inFirm() ? Instant.MIN : answersUntil;
             } else if (exchange.isBy("staff")) {
-                answersUntil = at.plus(ANSWER_WINDOW);
+                answersUntil = inFirm() && !isOfFirm(exchange) ? Instant.MIN : at.plus(ANSWER_WINDOW);
             }
         }
+    }
+
+    private boolean isOfFirm(Exchange exchange) {
+        Scope.Firm firm = visibility.scope().firm();
+        StaffId author = exchange.first.staff();
+        return firm != null && author != null && firm.people().contains(author);
     }
 
     private boolean inFirm() {

@@ -297,11 +297,14 @@ public class QueueRepository {
             @Nullable Instant lastMessageAt,
             long openTickets) {}
 
-    /** Finds residents by name, telephone number or home; those who wrote last come first. An empty text finds everybody. */
+    /**
+     * Finds residents by name, telephone number or home; those who wrote last come first. An empty text finds everybody.
+     * A firm finds only the reporters of its tickets, because the others have written to the community.
+     */
     public Flux<Contact> contacts(Reader reader, String text, String phoneHash, List<PlaceId> homes, int limit) {
         return query(Contact.class, reader, """
-                select r.*, (select count(*) from tickets where resident_id = r.id and open) as open_tickets from (
-                    select * from residents where not starts_with(open_id, $10) and (name ~* $6 or phone_hash = $7 or home_id = any($8::bigint[]) or home_room ~* $6)
+                select r.*, (select count(*) from tickets where resident_id = r.id and open) as open_tickets from (select id, name, home_id, home_room, case when firm is null then last_message_at end as last_message_at
+                      from reader, residents r where not starts_with(open_id, $10) and (firm is null or exists (select from tickets where resident_id = r.id)) and (name ~* $6 or phone_hash = $7 or home_id = any($8::bigint[]) or home_room ~* $6)
                     order by last_message_at desc nulls last, id desc limit $9) r""", SearchText.regex(text), phoneHash, homes, limit, OpenId.OFFICE);
     }
 

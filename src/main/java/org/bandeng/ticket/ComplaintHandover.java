@@ -16,7 +16,6 @@ import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
 import org.bandeng.ticket.routing.AssignmentPolicy;
-import org.bandeng.ticket.routing.RequestKind;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
@@ -111,9 +110,7 @@ public class ComplaintHandover implements TicketListener, JobHandler {
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
-        boolean answers = event.action() == TicketAction.RESOLVE
-                && ticket.category().equals(RequestKind.ABOUT_COMPANY)
-                && ticket.words().isEmpty();
+        boolean answers = event.action() == TicketAction.RESOLVE && ticket.isHandedOver();
         return answers ? scheduler.schedule(ANSWERED, ticket.id().value(), clock.instant()) : Mono.empty();
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param place null if the place is not in the directory
  * @param urgent whether somebody must go at once
  * @param today whether it cannot wait for the next working day; false if it is urgent
- * @param aboutCompany whether it is known to be a complaint about the property company; otherwise its category and words decide
+ * @param aboutCompany whether it is a complaint about the property company; {@link TicketService} finds that out
  */
 public record NewTicket(
         ResidentId resident,
@@ -48,7 +48,7 @@ public record NewTicket(
         this(resident, category, title, summary, words, place, placeText, urgent, today, false);
     }
 
-    public NewTicket asComplaint(boolean complaint) {
+    NewTicket asComplaint(boolean complaint) {
         return new NewTicket(resident, category, title, summary, words, place, placeText, urgent, today, complaint);
     }
 

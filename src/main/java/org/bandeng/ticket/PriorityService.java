@@ -62,7 +62,7 @@ public class PriorityService {
      * accepted the repair.
      *
      * @param words come first in the summary, which alerts quote
-     * @return the ticket; empty if it has ended, is an emergency already, or is a complaint about the company
+     * @return the ticket; empty if it has ended, is an emergency already, or is kept from the company
      */
     @Transactional
     public Mono<Ticket> raiseAlarm(TicketNumber number, String words) {
@@ -74,9 +74,9 @@ public class PriorityService {
         TicketCommand command = command(actor, words);
         return ticketService
                 .lockAndLoad(number)
-                // The company's guard must hear of a danger, but not read a complaint. So that danger gets a ticket of
-                // its own.
-                .filter(ticket -> ticket.status().isOpen() && !ticket.urgent() && !ticket.aboutCompany())
+                .filter(ticket -> ticket.status().isOpen() && !ticket.urgent())
+                // The company's guard must hear of a danger, but not read what was told to the community.
+                .filterWhen(ticket -> reassignments.loadAssignmentPolicy().map(policy -> !actor.equals(Actor.RESIDENT) || !policy.holders().isKeptFromCompany(ticket)))
                 .flatMap(this::withoutHold)
                 .map(ticket ->
                         ticket.withUrgent(true).withSummary(command.note()).appendToSummary(ticket.summary()))

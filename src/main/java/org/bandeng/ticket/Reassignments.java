@@ -70,11 +70,16 @@ public class Reassignments {
                 : policy.dispatched(ticket, command.level(), command.assignee());
     }
 
-    /** Fails with a {@link ValidationException} if a firm's employee would end a ticket that has gone up to the community. */
+    /** Fails with a {@link ValidationException} if a firm's employee would end a ticket that the community has, or has handed over. */
     Mono<Void> requireOwn(Ticket ticket, Actor actor) {
         return Mono.justOrEmpty(actor.staff())
-                .flatMap(staff ->
-                        loadAssignmentPolicy().filter(policy -> policy.holders().isAboveFirmOf(staff, ticket)))
+                .flatMap(staff -> loadAssignmentPolicy()
+                        .filter(policy -> policy.holders().isAboveFirmOf(staff, ticket)
+                                || (ticket.isHandedOver()
+                                        && policy.roles()
+                                                .organisations()
+                                                .firmOf(staff)
+                                                .isPresent())))
                 .flatMap(above -> ValidationException.error("with-community"));
     }
 

@@ -20,6 +20,7 @@ import org.bandeng.nlu.privacy.ParkingReader;
 import org.bandeng.ticket.appointment.Appointment;
 import org.bandeng.ticket.appointment.AppointmentChange;
 import org.bandeng.ticket.appointment.Proposal;
+import org.bandeng.ticket.routing.RequestKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -177,6 +178,11 @@ public record Ticket(
     /** Returns a copy that does not tell when somebody is at home. */
     public Ticket withoutVisit() {
         return withAppointment(null).withProposal(null);
+    }
+
+    /** Returns whether the community has opened it for a company, in place of a complaint. Then it has no words of a resident. */
+    public boolean isHandedOver() {
+        return category.equals(RequestKind.COMPANY_CATEGORY) && company != null && words.isEmpty();
     }
 
     /** Notes the company that holds the ticket now. */

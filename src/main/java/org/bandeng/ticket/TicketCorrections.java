@@ -107,11 +107,12 @@ public class TicketCorrections {
     /**
      * Sets the category after the reporter has corrected what is broken.
      *
-     * @return the ticket; empty if it is urgent or already accepted, because staff then decide. A matter for today may be a
+     * @return the ticket; empty if it is urgent, a complaint about the company or already accepted, because staff then decide. A matter for today may be a
      *     former emergency, which gets its real category even then
      */
     public Mono<Ticket> recategorizeByReporter(TicketNumber number, String category, String title) {
         return transaction.transactional(service.lockAndLoad(number)
+                .filter(ticket -> !ticket.aboutCompany())
                 .filter(ticket -> ticket.isForToday()
                         ? ticket.status().isOpen()
                         : ticket.allows(TicketAction.ACCEPT) && !ticket.urgent())
@@ -130,14 +131,14 @@ public class TicketCorrections {
     /** Staff who choose the company's category mean a complaint, even if its words mention a bill. */
     private Mono<Ticket> withCategory(Ticket ticket, String category, String title, boolean byStaff) {
         return reassignments.loadAssignmentPolicy().map(policy -> ticket.withCategory(category, title)
-                .asComplaint(policy.isComplaint(category, ticket.summary(), byStaff)));
+                .asComplaint(
+                        byStaff ? policy.mayBeComplaint(category) : policy.isComplaint(category, ticket.summary())));
     }
 
-    /** Replaces a guessed category. Returns empty once staff have acted on the ticket, or a neighbour relies on it, or if it would cease to be confidential or reach the accused company. */
+    /** Replaces a guessed category. Returns empty once staff have acted on the ticket, or a neighbour relies on it, or if it would cease to be confidential . */
     public Mono<Ticket> replaceCategory(
             TicketNumber number, String category, String title, Confidentiality confidential) {
         return transaction.transactional(service.lockAndLoad(number)
-                .filter(ticket -> !ticket.aboutCompany())
                 .filter(ticket -> !confidential.covers(ticket)
                         || confidential.covers(
                                 ticket.withCategory(category, title).mapTexts(text -> "")))
@@ -211,7 +212,17 @@ public class TicketCorrections {
         return reassignment(before, corrected, command.action())
                 .map(command::withAssignment)
                 .defaultIfEmpty(command)
-                .flatMap(complete -> service.apply(corrected, complete));
+                .flatMap(complete ->
+                        withoutForeignCompany(corrected).flatMap(ticket -> service.apply(ticket, complete)));
+    }
+
+    /** A company has no claim to a ticket that turns out to be elsewhere. If its guard is still sent there, he reads it as its assignee. */
+    private Mono<Ticket> withoutForeignCompany(Ticket ticket) {
+        return reassignments
+                .loadAssignmentPolicy()
+                .map(policy -> ticket.status().isOpen() && policy.holders().hasLeftItsCompany(ticket)
+                        ? ticket.withCompany(null)
+                        : ticket);
     }
 
     /** Returns the assignment that a correction would lead to, or empty if it would not change. */

@@ -54,17 +54,23 @@ public class TicketRelations {
         if (!PersonalAlarms.mayMerge(duplicate, kept)) {
             return ValidationException.error("personal-alarm");
         }
-        if (duplicate.aboutCompany() != kept.aboutCompany()) {
-            return ValidationException.error("merge-complaint");
-        }
+
         if (duplicate.comingVisit(ticketService.now()).isPresent()) {
             return ValidationException.error("agreed-visit");
         }
         TicketCommand link = TicketCommand.of(TicketAction.LINK, who, MergedTickets.MERGED + duplicate.number());
-        return reassignments
-                .requireOwn(duplicate, who)
+        return requireSameReaders(duplicate, kept)
+                .then(reassignments.requireOwn(duplicate, who))
                 .then(Mono.defer(() -> merges.merge(duplicate, kept, who)))
                 .flatMap(target -> ticketService.execute(target, link));
+    }
+
+    private Mono<Void> requireSameReaders(Ticket one, Ticket other) {
+        return reassignments
+                .loadAssignmentPolicy()
+                .filter(policy -> one.aboutCompany() != other.aboutCompany()
+                        && !policy.roles().organisations().isRunByCompany())
+                .flatMap(any -> ValidationException.error("merge-complaint"));
     }
 
     /** Returns whether an event records that staff have merged a duplicate into its ticket. */

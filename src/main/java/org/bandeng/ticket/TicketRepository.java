@@ -375,11 +375,13 @@ public class TicketRepository {
                                 Long.class,
                                 """
                                 select count(*) from ticket where place_id = $1 and category = $2 and id <= $3
-                                  and opened_at > $4 and status not in ('withdrawn', 'merged')""",
+                                  and opened_at > $4 and status not in ('withdrawn', 'merged')
+                                    and about_company = $5""",
                                 ticket.place(),
                                 ticket.category(),
                                 ticket.id(),
-                                ticket.openedAt().minus(RECURRENCE_WINDOW))
+                                ticket.openedAt().minus(RECURRENCE_WINDOW),
+                                ticket.aboutCompany())
                         .map(count -> Math.max(1, count));
     }
 

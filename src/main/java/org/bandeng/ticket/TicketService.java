@@ -47,6 +47,7 @@ public class TicketService {
     private final RoutingRules rules;
     private final ObjectProvider<ResolutionPhotos> resolutionPhotos;
     private final Reassignments reassignments;
+    private final Complaints complaints;
     private final RepairChecks repairChecks;
     private final ObjectProvider<SharedTickets> shared;
     private final List<TicketListener> listeners;
@@ -57,8 +58,7 @@ public class TicketService {
     public Mono<Ticket> open(NewTicket ticket, Actor actor) {
         return reassignments
                 .loadAssignmentPolicy()
-                .map(policy -> !ticket.urgent()
-                        && policy.isComplaint(ticket.category(), ticket.summary(), ticket.aboutCompany()))
+                .map(policy -> complaints.isComplaint(ticket, policy))
                 .flatMap(complaint -> open(ticket.asComplaint(complaint), actor, AssignmentPolicy::byRule));
     }
 
@@ -197,6 +197,8 @@ public class TicketService {
         Ticket unmerged = ended.withMergedInto(null);
         return tickets.lastOpenState(ended)
                 .filter(before -> !before.isOverdue(now()))
+                .filterWhen(before -> reassignments.loadAssignmentPolicy().map(policy -> !policy.holders()
+                        .isMisplaced(before)))
                 .filterWhen(before -> Mono.justOrEmpty(before.assignee())
                         .flatMap(colleagues::isAvailable)
                         .defaultIfEmpty(true))

@@ -19,6 +19,7 @@
             "interpreter",
             "interpreter :: command",
             "interpreter :: english",
+            "interpreter :: learned",
             "nlu",
             "nlu :: danger",
             "nlu :: place",

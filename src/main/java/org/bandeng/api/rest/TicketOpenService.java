@@ -121,6 +121,6 @@ public class TicketOpenService {
         return contacts.findOrAddCaller(
                 Fields.optional("reporter.name", reporter.name(), MAX_NAME_LENGTH),
                 phone,
-                caller.visibility().scope().isEverywhere());
+                caller.visibility().scope().isUnrestricted());
     }
 }

@@ -152,6 +152,11 @@ public class DirectoryImportService {
                     "The directory files are unchanged, but no longer fit the directory, so they were skipped. To see why, upload them on the page /inbox/directory");
             return Mono.just(DirectoryRows.NONE);
         }
+        // A later release may read the same files otherwise. That must not move anybody's area until the office changes
+        // them.
+        if (last.contains(digestOfFiles)) {
+            return Mono.just(DirectoryRows.NONE);
+        }
         DirectoryMerge merge = new DirectoryMerge(last, stored.rows, result.completeRows(), stored.directory);
         warnOfUndecided(merge);
         Set<String> digests = new HashSet<>(merge.digests());

@@ -10,7 +10,6 @@ import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.LeaveRepository;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
-import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.Scope;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
@@ -102,17 +101,13 @@ class LeaveController {
                 .flatMapMany(known -> staff.findActive()
                         .filter(member -> member.id().equals(user.id())
                                 || (user.isDispatcher()
-                                        && hasSameFirm(known.getT1(), member, known.getT2())
+                                        && hasSameFirm(known.getT1(), member)
                                         && worksIn(known.getT1(), known.getT2().of(member.id()), known.getT3()))));
     }
 
-    private static boolean hasSameFirm(Scope scope, StaffMember member, RoleAssignments roles) {
+    private static boolean hasSameFirm(Scope scope, StaffMember member) {
         Scope.Firm firm = scope.firm();
-        return firm == null
-                || roles.organisations()
-                        .employerOf(member.id())
-                        .filter(employer -> employer.id().equals(firm.id()))
-                        .isPresent();
+        return firm == null || firm.people().contains(member.id());
     }
 
     private static boolean worksIn(Scope scope, List<AreaRole> roles, PlaceDirectory directory) {

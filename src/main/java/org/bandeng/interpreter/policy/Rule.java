@@ -30,7 +30,6 @@ public enum Rule implements Coded {
     OTHER_PROBLEM(Scope.LEARNED_MATTER, CorrectedProblems::new, CorrectedProblems::apply),
     REPORT_PARTS(Scope.LEARNED_MATTER, ReportParts::new, ReportParts::apply),
     COMPANY_COMPLAINT(Scope.GUESSED_MATTER, CompanyComplaint::new, CompanyComplaint::apply),
-
     MAYBE_TODAY(Scope.LEARNED, turn -> deciding(turn, new ReadingRules(turn).forToday())),
     REPEATED_REPORT(Scope.MATTER, RepeatedReports::new, RepeatedReports::apply),
     POLITE_WORDS(Scope.LEARNED_MATTER, ToneRules::new, ToneRules::politeness),

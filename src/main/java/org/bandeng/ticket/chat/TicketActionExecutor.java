@@ -44,7 +44,6 @@ import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.issue.SimilarTickets;
 import org.bandeng.ticket.notification.EmergencyAlerts;
 import org.bandeng.ticket.routing.EnquiryRoutes;
-import org.bandeng.ticket.routing.RequestKind;
 import org.bandeng.ticket.staff.ComplaintMarks;
 import org.bandeng.ticket.survey.SurveyService;
 import org.springframework.stereotype.Component;
@@ -321,10 +320,7 @@ class TicketActionExecutor implements DialogActionExecutor {
                 open.urgent(),
                 open.today());
         return reporter(context)
-                .flatMap(actor -> ticketService.open(
-                        ticket.asComplaint(ticket.category().equals(RequestKind.ABOUT_COMPANY)
-                                && context.wishesSecrecy(ticket.summary())),
-                        actor))
+                .flatMap(actor -> ticketService.open(ticket, actor))
                 .flatMap(opened -> attach(opened, context)
                         .then(Mono.defer(
                                 () -> opened.countsElapsedTime() ? alerts.willReachStaff(opened) : Mono.just(false)))

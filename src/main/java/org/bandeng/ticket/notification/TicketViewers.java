@@ -71,8 +71,8 @@ public class TicketViewers {
         return tickets.history(ticket)
                 .map(TicketEvent::ticket)
                 .filter(earlier -> member.id().equals(earlier.assignee()))
-                .takeLast(1)
-                .next()
+                // A resolved ticket keeps its assignee when it becomes a complaint.
+                .reduce((earlier, later) -> ticket.aboutCompany() ? earlier : later)
                 .map(known -> TicketVisibility.outlineSince(known, ticket));
     }
 

@@ -131,15 +131,15 @@ public record AssignmentPolicy(
         return holders().at(Level.COMMUNITY, new RoutingCriteria("other", place, false), assignee);
     }
 
-    /**
-     * Returns whether a request is kept from the company. Nothing is if the company runs the installation.
-     *
-     * @param meant whether somebody has said that it is more than a wrong bill
-     */
-    public boolean isComplaint(String category, String summary, boolean meant) {
-        return !roles.organisations().isRunByCompany()
-                && category.equals(RequestKind.ABOUT_COMPANY)
-                && (meant || !RequestKind.isOnlyBill(summary));
+    /** Returns whether a category holds complaints that are kept from the company. None is if the company runs the installation. */
+    public boolean mayBeComplaint(String category) {
+        return category.equals(RequestKind.COMPANY_CATEGORY)
+                && !roles.organisations().isRunByCompany();
+    }
+
+    /** Returns whether a request is such a complaint, and more than a wrong bill. */
+    public boolean isComplaint(String category, String summary) {
+        return mayBeComplaint(category) && !RequestKind.isOnlyBill(summary);
     }
 
     /** Returns the assignment at the office of the request's place, whatever the rules say. */

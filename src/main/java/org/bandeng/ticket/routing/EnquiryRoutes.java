@@ -23,7 +23,7 @@ public final class EnquiryRoutes {
 
     public static final String CATEGORY = "policy-question";
 
-    private static final Set<String> ABOUT_NO_PLACE = Set.of(CATEGORY, RequestKind.ABOUT_COMPANY, "praise", "other");
+    private static final Set<String> ABOUT_NO_PLACE = Set.of(CATEGORY, RequestKind.COMPANY_CATEGORY, "praise", "other");
 
     private EnquiryRoutes() {}
 

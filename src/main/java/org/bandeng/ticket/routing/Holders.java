@@ -28,8 +28,11 @@ public final class Holders {
     /** Returns an assignment without deadlines. */
     Assignment at(Level level, RoutingCriteria criteria, @Nullable StaffId assignee) {
         String name = nameAt(level, criteria, assignee);
-        return Assignment.to(
-                level, name, organisations.named(name).map(Organisation::id).orElse(null), assignee);
+        // The rules may have their own name for the estate's company.
+        Optional<Organisation> holder = organisations.named(name).or(() -> organisations
+                .companyAt(rules.place(criteria))
+                .filter(any -> level == Level.COMPOUND && !criteria.aboutCompany()));
+        return Assignment.to(level, name, holder.map(Organisation::id).orElse(null), assignee);
     }
 
     private String nameAt(Level level, RoutingCriteria criteria, @Nullable StaffId assignee) {
@@ -94,7 +97,7 @@ public final class Holders {
 
     /** Returns whether a request that is no complaint belongs to the company, as a wrong bill does. */
     boolean isCompanyBusiness(RoutingCriteria criteria) {
-        return criteria.category().equals(RequestKind.ABOUT_COMPANY)
+        return criteria.category().equals(RequestKind.COMPANY_CATEGORY)
                 && !criteria.aboutCompany()
                 && !criteria.countsAsEmergency()
                 && organisations.companyAt(rules.place(criteria)).isPresent();
@@ -145,14 +148,23 @@ public final class Holders {
         }
         boolean inItsHands =
                 company.equals(firm) || company.equals(ticket.assignment().organisation());
-        return inItsHands
-                && ticket.place() != null
-                && organisations.isCompany(company)
-                && !isCompanyOf(company, ticket);
+        return inItsHands && hasLeftItsCompany(ticket);
     }
 
-    private boolean isCompanyOf(OrganisationId company, Ticket ticket) {
-        return company.equals(
-                at(Level.COMPOUND, RoutingCriteria.of(ticket), null).organisation());
+    /** Returns whether the company that has held a ticket does not manage its place. */
+    public boolean hasLeftItsCompany(Ticket ticket) {
+        OrganisationId company = ticket.company();
+        return company != null
+                && ticket.place() != null
+                && organisations.isCompany(company)
+                && !company.equals(
+                        at(Level.COMPOUND, RoutingCriteria.of(ticket), null).organisation());
+    }
+
+    /** Returns whether a ticket may hold what the company must not read: a complaint about it, or a matter that is no kind of job. */
+    public boolean isKeptFromCompany(Ticket ticket) {
+        return !organisations.isRunByCompany()
+                && (ticket.aboutCompany()
+                        || (ticket.company() == null && rules.mayBePersonal(RoutingCriteria.of(ticket))));
     }
 }

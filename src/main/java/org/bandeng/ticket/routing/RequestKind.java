@@ -53,13 +53,13 @@ public record RequestKind(String id, @Nullable Predicate<String> words, Level le
     private static final Pattern BEYOND_A_BILL = Pattern.compile("投诉|举报|经理|主任|社区|居委");
 
     /** The category of everything about the property company. */
-    public static final String ABOUT_COMPANY = "property-mgmt";
+    public static final String COMPANY_CATEGORY = "property-mgmt";
 
     private static final RequestKind ABOUT_ITS_STAFF =
             part("property-mgmt/staff", ABOUT_STAFF, Level.COMMUNITY, MANAGER);
     private static final RequestKind WRONG_BILL =
             part("property-mgmt/fees", BILLING, Level.COMMUNITY, CASHIER, RECEPTION, MANAGER);
-    static final RequestKind COMPLAINT = whole(ABOUT_COMPANY);
+    static final RequestKind COMPLAINT = whole(COMPANY_CATEGORY);
 
     /** A fire or a casualty needs whoever is nearest, whatever has caused it. */
     private static final Pattern RESCUE = Pattern.compile("[着起失明]火|火[灾苗]|[冒浓黑]烟|烧[起着]|自燃|爆炸|[晕昏]|[摔跌]倒|倒[地在]|流血|中毒");
@@ -147,7 +147,7 @@ public record RequestKind(String id, @Nullable Predicate<String> words, Level le
 
     /** Returns whether words about the company dispute a bill and nothing else. */
     static boolean isOnlyBill(String summary) {
-        return of(ABOUT_COMPANY, summary).isWrongBill()
+        return of(COMPANY_CATEGORY, summary).isWrongBill()
                 && !BEYOND_A_BILL.matcher(summary).find();
     }
 

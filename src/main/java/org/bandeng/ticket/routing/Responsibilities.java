@@ -77,11 +77,15 @@ record Responsibilities(
         boolean aboutCompany = criteria.category().equals("property-mgmt")
                 || (criteria.category().equals(EnquiryRoutes.CATEGORY)
                         && criteria.summary().contains("物业"));
-        boolean personal = Set.of("other", EnquiryRoutes.CATEGORY).contains(criteria.category())
-                && roles.organisations().companyAt(place(criteria)).isPresent();
+
         return criteria.aboutCompany()
-                || ((aboutCompany || personal)
+                || ((aboutCompany || mayBePersonal(criteria))
                         && levelsOf(criteria, Level.COMMUNITY).allMatch(Level.COMMUNITY::equals));
+    }
+
+    boolean mayBePersonal(RoutingCriteria criteria) {
+        return Set.of("other", EnquiryRoutes.CATEGORY).contains(criteria.category())
+                && roles.organisations().companyAt(place(criteria)).isPresent();
     }
 
     /** Returns the levels from that of the rule up to the given one. */

@@ -228,7 +228,7 @@ class StaffReportController {
                 ? phoneContacts.findOrAddCaller(
                         form.optional("name", MAX_NAME_LENGTH),
                         phone,
-                        form.scope().isEverywhere())
+                        form.scope().isUnrestricted())
                 : staff.find(form.user().id())
                         .mapNotNull(StaffMember::weChat)
                         .switchIfEmpty(Mono.defer(

@@ -61,11 +61,12 @@ comment on column ticket.company_id is 'The last company that has held it';
 comment on column ticket.about_company is 'A complaint about the company or its people, who never read it';
 alter table ticket_event add column organisation_id bigint;
 
-update ticket t set organisation_id = o.id from organisation o where o.name = t.office;
-
--- A company keeps sight of what it has held. Of the matters about itself, it keeps those that it holds now.
-update ticket t set company_id = held.company
-from (select distinct on (ticket_id) ticket_id, o.id as company
-      from ticket_event e join organisation o on o.name = e.office and o.kind = 'company' order by ticket_id, version desc) held
-where t.id = held.ticket_id and (t.category <> 'property-mgmt' or t.organisation_id = held.company);
-update ticket set about_company = true where category = 'property-mgmt' and company_id is null;
+-- A company keeps sight of what it has held. Of the matters about itself, it keeps only those that it holds now.
+with held as (
+    select distinct on (ticket_id) ticket_id, o.id as company
+    from ticket_event e join organisation o on o.name = e.office and o.kind = 'company' order by ticket_id, version desc),
+derived as (
+    select t.id, o.id as organisation, case when t.category <> 'property-mgmt' or o.id = held.company then held.company end as company
+    from ticket t left join organisation o on o.name = t.office left join held on held.ticket_id = t.id)
+update ticket t set organisation_id = d.organisation, company_id = d.company, about_company = t.category = 'property-mgmt' and d.company is null
+from derived d where t.id = d.id and (d.organisation is not null or d.company is not null or t.category = 'property-mgmt');

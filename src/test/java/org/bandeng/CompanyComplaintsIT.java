@@ -30,6 +30,7 @@ class CompanyComplaintsIT extends CompanyStories {
             长庆物业的保安夜里睡觉，请替我保密 | 睡觉
             3号楼2单元楼道灯坏了 / 我要投诉物业经理 | 我要投诉
             3号楼2单元楼道灯坏了 / 你们物业的电工上次私下收了我50块钱 我要跟社区反映 别让他知道 | 私下
+            我要投诉物业经理吃回扣 / 说错了，是电梯的事 | 回扣
             物业费多扣了我一个月 / 我要举报物业的韩经理吃回扣 | 回扣
             我老伴得了癌症，家里没收入了 | 癌症
             """)
@@ -135,6 +136,8 @@ class CompanyComplaintsIT extends CompanyStories {
         assertThat(company.get(path(complaint)).statusCode()).isEqualTo(404);
         hears(resident, "已经请长庆物业处理");
 
+        assertThat(company.fillIn(shown(company, path(handed)), path(handed) + "/discard"))
+                .contains("with-community");
         managerHan.says("接单 " + handed.number());
         managerHan.says("办结 " + handed.number() + " 已经补开发票");
 
@@ -169,6 +172,21 @@ class CompanyComplaintsIT extends CompanyStories {
                         .orElseThrow())
                 .contains("community-conversation");
         assertThat(shown(community, conversation).text()).contains("低保").doesNotContain("马上来修");
+    }
+
+    @Test
+    void theCompanyReadsOnlyTheAnswersToItsOwnPeople() throws Exception {
+        TestResident resident = livingAt(HOME);
+        Ticket repair = reports(resident, "3号楼2单元楼道灯坏了");
+        String conversation = "/inbox/residents/" + idOf(resident);
+        company.submit(shown(company, path(repair)), conversation + "/messages", Map.of("text", "请问贵姓"));
+        resident.says("免贵姓欧阳");
+        company.submit(shown(company, path(repair)), conversation + "/hand-back", Map.of());
+
+        resident.says("人工");
+        resident.says("想问问低保的事");
+
+        assertThat(shown(company, conversation).text()).contains("欧阳").doesNotContain("低保");
     }
 
     @Test

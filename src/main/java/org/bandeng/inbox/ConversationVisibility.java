@@ -125,23 +125,27 @@ final class ConversationVisibility {
         Instant answersUntil = Instant.MIN;
         for (Exchange exchange : exchanges) {
             List<Ticket> about = ticketsOf(exchange);
-            Instant at = exchange.first.at();
-            boolean own = exchange.isBy("staff")
-                    && (Objects.equals(exchange.first.staff(), visibility.staff()) || isOfFirm(exchange));
-            // What the bot has answered was not said to the firm's colleague.
-            boolean answers = exchange.isBy("resident")
-                    && at.isBefore(answersUntil)
-                    && (!inFirm() || exchange.messages.size() == 1);
             exchange.hasTicket = !about.isEmpty();
             exchange.visible = exchange.hasTicket
                     ? about.stream().allMatch(visibility::mayWorkOn)
-                    : own || answers || !(inFirm() || mayConcernHiddenTicket(at));
+                    : isVisibleWithoutTicket(exchange, answersUntil);
             if (!exchange.visible) {
                 answersUntil = exchange.hasTicket || exchange.isBy("staff") || inFirm() ? Instant.MIN : answersUntil;
             } else if (exchange.isBy("staff")) {
-                answersUntil = inFirm() && !isOfFirm(exchange) ? Instant.MIN : at.plus(ANSWER_WINDOW);
+                answersUntil = inFirm() && !isOfFirm(exchange)
+                        ? Instant.MIN
+                        : exchange.first.at().plus(ANSWER_WINDOW);
             }
         }
+    }
+
+    private boolean isVisibleWithoutTicket(Exchange exchange, Instant answersUntil) {
+        Instant at = exchange.first.at();
+        boolean own = exchange.isBy("staff")
+                && (Objects.equals(exchange.first.staff(), visibility.staff()) || isOfFirm(exchange));
+        boolean answers = exchange.isBy("resident") && at.isBefore(answersUntil);
+        // What the bot has answered was not said to the firm's colleague.
+        return own || (inFirm() ? answers && exchange.messages.size() == 1 : answers || !mayConcernHiddenTicket(at));
     }
 
     private boolean isOfFirm(Exchange exchange) {

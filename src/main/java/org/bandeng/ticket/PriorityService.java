@@ -76,7 +76,10 @@ public class PriorityService {
                 .lockAndLoad(number)
                 .filter(ticket -> ticket.status().isOpen() && !ticket.urgent())
                 // The company's guard must hear of a danger, but not read what was told to the community.
-                .filterWhen(ticket -> reassignments.loadAssignmentPolicy().map(policy -> !actor.equals(Actor.RESIDENT) || !policy.holders().isKeptFromCompany(ticket)))
+                .filterWhen(ticket -> reassignments
+                        .loadAssignmentPolicy()
+                        .map(policy -> !actor.equals(Actor.RESIDENT)
+                                || !policy.holders().isKeptFromCompany(ticket)))
                 .flatMap(this::withoutHold)
                 .map(ticket ->
                         ticket.withUrgent(true).withSummary(command.note()).appendToSummary(ticket.summary()))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.bandeng.community.OrganisationId;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
@@ -41,6 +42,30 @@ class TicketVisibilityTest {
                         new TicketVisibility(ME, role, ANOTHER).accessTo(others),
                         new TicketVisibility(ME, role, ANOTHER).accessTo(ticketOf(ME))))
                 .containsExactly(everywhere, inside, outside, assigned);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        # held by | manages | urgent | complaint | assigned | seen
+        1         | true    | false  | false     | false    | true
+        1         | false   | false  | false     | true     | false
+        2         | true    | false  | false     | false    | false
+                  | true    | false  | false     | false    | false
+                  | true    | true   | false     | false    | true
+                  | false   | false  | false     | true     | true
+                  | true    | true   | true      | true     | false
+        """)
+    void aFirmSeesWhatItsCompanyHasHeld(
+            Long heldBy, boolean manages, boolean urgent, boolean complaint, boolean assigned, boolean seen) {
+        Scope scope = Scope.EVERYWHERE.employedBy(
+                new Scope.Firm(new OrganisationId(1), manages ? Set.of(HERE) : Set.of(), Set.of(ME)));
+        Ticket ticket = ticketOf(assigned ? ME : COLLEAGUE)
+                .withCompany(heldBy == null ? null : new OrganisationId(heldBy))
+                .withUrgent(urgent)
+                .withAboutCompany(complaint);
+
+        assertThat(new TicketVisibility(ME, Role.DISPATCHER, scope).covers(ticket))
+                .isEqualTo(seen);
     }
 
     @Test

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Denials;
-import org.bandeng.community.settings.Office;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.dialog.Input;
@@ -29,15 +28,12 @@ import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.learned.Labeller;
-import org.bandeng.interpreter.learned.SecrecyWish;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.DeadlineProtest;
-import org.bandeng.nlu.FeeDispute;
 import org.bandeng.nlu.TodayList;
 import org.bandeng.nlu.danger.ClauseTimes;
 import org.bandeng.nlu.danger.DangerSigns;
-import org.bandeng.nlu.question.EverydayQuestions;
 
 /**
  * A clause, or a run of clauses, with what the readers find in it. A turn has one record for each wording, and reads its place and
@@ -171,19 +167,6 @@ public record Clause(
 
     public boolean accusesNeighbour(String script) {
         return NeighbourComplaint.in(script, text).isPresent();
-    }
-
-    public boolean disputesFee(String script) {
-        return FeeDispute.isIn(script, text);
-    }
-
-    public boolean namesCommunity() {
-        return EverydayQuestions.officesIn(text).contains(Office.COMMUNITY);
-    }
-
-    public boolean wishesSecrecy() {
-        return once(
-                "secrecy", () -> new SecrecyWish(message.reader(), situation.scripts(), situation.texts()).isIn(text));
     }
 
     public boolean has(Cue cue) {

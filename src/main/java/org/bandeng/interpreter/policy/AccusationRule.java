@@ -9,6 +9,7 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
+import org.bandeng.interpreter.clause.Grievance;
 import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -66,7 +67,7 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
                             requests.get(0).withText(all.text()).forScript(SCRIPT), start.replaces())
                     : start;
         }
-        boolean secret = requests.size() > 1 && all.wishesSecrecy();
+        boolean secret = requests.size() > 1 && new Grievance(all).wishesSecrecy();
         List<Input.Words> kept = requests.stream()
                 .filter(each -> each.equals(complaint) || (!secret && standsAlone(each, all, company)))
                 .toList();
@@ -86,8 +87,8 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
     /** Without a place of its own, a fault is a detail of what the company is accused of, and would be filed at the writer's door. */
     private static boolean standsAlone(Input.Words request, Clause all, Script company) {
         Clause fault = all.read(request);
-        boolean accuses =
-                (fault.has(Cue.COMPLAINT) && fault.namesThing(company)) || fault.disputesFee(request.script());
+        boolean accuses = (fault.has(Cue.COMPLAINT) && fault.namesThing(company))
+                || new Grievance(fault).disputesFee(request.script());
         return !accuses
                 && (fault.hasAddress()
                         || !all.has(Cue.COMPLAINT)
@@ -97,7 +98,7 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
     /** 物业把绿地卖了，我要举报 names the accused first. In 楼上太吵，物业不管，别说是我, that is a neighbour. */
     private boolean isAccusation(Clause words, String guessed, Script company) {
         boolean first = words.first().namesThing(company)
-                && (!words.first().statesFault() || words.first().disputesFee(guessed));
+                && (!words.first().statesFault() || new Grievance(words.first()).disputesFee(guessed));
         boolean ofCompany =
                 first || words.parts().stream().anyMatch(part -> part.has(Cue.COMPLAINT) && part.namesThing(company));
         boolean express = CompanyComplaint.complains(words, company) && !new Sentences(words).isLetter();
@@ -106,7 +107,8 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
                 && words.affirmed().parts().stream()
                         .skip(1)
                         .anyMatch(part -> part.has(Cue.COMPLAINT) && part.length() <= BARE / 2);
-        return express || (ofCompany && !words.accusesNeighbour(guessed) && (reports || words.wishesSecrecy()));
+        return express
+                || (ofCompany && !words.accusesNeighbour(guessed) && (reports || new Grievance(words).wishesSecrecy()));
     }
 
     private boolean addsToCompanysTicket() {
@@ -132,9 +134,9 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
         if (!said.namesThing(company) || said.has(Cue.OTHERWISE)) {
             return false;
         }
-        boolean aboutJob =
-                decision.has(FollowUpCommand.Complain.class, FollowUpCommand.Urge.class) && !said.namesCommunity();
+        boolean aboutJob = decision.has(FollowUpCommand.Complain.class, FollowUpCommand.Urge.class)
+                && !new Grievance(said).namesCommunity();
         return (said.affirmed().has(Cue.COMPLAINT) && !aboutJob)
-                || (said.parts().size() > 1 && said.wishesSecrecy());
+                || (said.parts().size() > 1 && new Grievance(said).wishesSecrecy());
     }
 }

@@ -32,6 +32,13 @@ class CompanyComplaintsIT extends CompanyStories {
             3号楼2单元楼道灯坏了 / 你们物业的电工上次私下收了我50块钱 我要跟社区反映 别让他知道 | 私下
             我要投诉物业经理吃回扣 / 说错了，是电梯的事 | 回扣
             物业费多扣了我一个月 / 我要举报物业的韩经理吃回扣 | 回扣
+            电梯年检是假的，物业花钱买的合格证，我要举报 | 合格证
+            门口保安天天夜里喝酒睡大觉，还动手推过我爸 | 喝酒
+            保安收了钱就放外面的车进来，给两包烟就行 | 两包烟
+            3号楼2单元楼道灯坏了 / 对了 韩经理上次骂我妈是老不死的，我要向社区投诉他 | 老不死
+            我家厨房下水道堵了 / 上回来的那个师傅偷拿了我家一条项链，别让他知道是我说的 | 项链
+            我家灯坏了 / 人工 / 我想说韩经理私下收装修押金不退，这话只跟社区说 | 私下
+            我要投诉物业经理吃回扣 / 查进度 / 他还收了我家两条烟 | 两条烟
             我老伴得了癌症，家里没收入了 | 癌症
             """)
     void theCompanyNeverReadsTheWords(String messages, String secret) throws Exception {
@@ -99,6 +106,18 @@ class CompanyComplaintsIT extends CompanyStories {
     }
 
     @Test
+    void aComplaintThatStaffCallABillGoesToTheCompany() throws Exception {
+        Ticket complaint = reports(livingAt(HOME), "物业费我已经交过了怎么又发催缴单");
+
+        posts(complaint, "/bill", Map.of());
+
+        assertThat(ticket(complaint.number()))
+                .extracting(Ticket::office, Ticket::assignee)
+                .containsExactly("长庆物业", id("韩经理"));
+        assertThat(company.get(path(complaint)).statusCode()).isEqualTo(200);
+    }
+
+    @Test
     void aComplaintIsNeitherDispatchedNorMergedToTheCompany() throws Exception {
         Ticket complaint = reports(livingAt(HOME), ACCUSATION);
         Ticket repair = reports(livingAt(HOME), "3号楼2单元楼道灯坏了");
@@ -136,7 +155,7 @@ class CompanyComplaintsIT extends CompanyStories {
         assertThat(company.get(path(complaint)).statusCode()).isEqualTo(404);
         hears(resident, "已经请长庆物业处理");
 
-        assertThat(company.fillIn(shown(company, path(handed)), path(handed) + "/discard"))
+        assertThat(company.fillIn(shown(company, path(handed)), path(handed) + "/withdraw", "note=不用办"))
                 .contains("with-community");
         managerHan.says("接单 " + handed.number());
         managerHan.says("办结 " + handed.number() + " 已经补开发票");
@@ -181,7 +200,7 @@ class CompanyComplaintsIT extends CompanyStories {
         String conversation = "/inbox/residents/" + idOf(resident);
         company.submit(shown(company, path(repair)), conversation + "/messages", Map.of("text", "请问贵姓"));
         resident.says("免贵姓欧阳");
-        company.submit(shown(company, path(repair)), conversation + "/hand-back", Map.of());
+        company.submit(shown(company, conversation), conversation + "/done", Map.of());
 
         resident.says("人工");
         resident.says("想问问低保的事");

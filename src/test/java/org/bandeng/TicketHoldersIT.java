@@ -11,6 +11,7 @@ import org.bandeng.support.SeveralEstates;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
 
 /** A ticket is with one organisation, and goes up from the company to the estate's community and the town. */
@@ -36,7 +37,7 @@ class TicketHoldersIT extends CompanyStories {
         Ticket repair = reports(TestResident.of(program), LAMP);
         wangFang.does(TicketAction.ESCALATE, repair.number(), "物业一直没修");
 
-        assertThat(company.fillIn(shown(company, path(repair)), path(repair) + "/discard"))
+        assertThat(company.fillIn(shown(company, path(repair)), path(repair) + "/withdraw", "note=不用办"))
                 .contains("with-community");
         company.submit(
                 shown(company, path(repair)),
@@ -46,6 +47,17 @@ class TicketHoldersIT extends CompanyStories {
         assertThat(ticket(repair.number()))
                 .extracting(Ticket::office, Ticket::assignee)
                 .containsExactly("石油社区", id("朱电工"));
+    }
+
+    @Test
+    void aCompanyEndsNoTicketInSilence() throws Exception {
+        Ticket repair = reports(TestResident.of(program), LAMP);
+        Document page = shown(company, path(repair));
+        assertThat(page.select("#discard-form")).isEmpty();
+
+        page.selectFirst("#accept-form").attr("action", path(repair) + "/discard");
+
+        assertThat(company.fillIn(page, path(repair) + "/discard")).contains("discard-firm");
     }
 
     @Test

@@ -62,9 +62,14 @@ class CompanyChangeJob {
                 .flatMap(ticket -> reassignments
                         .loadAssignmentPolicy()
                         .filter(policy -> policy.holders().isMisplaced(ticket))
-                        .flatMap(policy -> service.apply(ticket.withCompany(null), command(ticket, policy))))
+                        .flatMap(policy -> service.apply(released(ticket), command(released(ticket), policy))))
                 .as(transaction::transactional)
                 .flatMap(ticket -> live.publish(ticket.resident()));
+    }
+
+    /** What the community has handed to one company is about that company, and not its successor's business. */
+    private static Ticket released(Ticket ticket) {
+        return ticket.isHandedOver() ? ticket.asComplaint(true) : ticket.withCompany(null);
     }
 
     /** A ticket that has gone up stays there. */

@@ -83,6 +83,16 @@ public class Reassignments {
                 .flatMap(above -> ValidationException.error("with-community"));
     }
 
+    /** Fails with a {@link ValidationException} if a firm's employee would end a ticket without a word, which could bury a complaint. */
+    Mono<Void> requireNoSilence(TicketCommand withdrawal) {
+        return Mono.justOrEmpty(withdrawal.actor().staff())
+                .filter(any -> withdrawal.cause() == ChangeReason.DISCARDED)
+                .flatMap(staff -> areaRoles
+                        .assignments()
+                        .filter(roles -> roles.organisations().firmOf(staff).isPresent()))
+                .flatMap(firm -> ValidationException.error("discard-firm"));
+    }
+
     /** A steward who cannot settle a complaint about a neighbour needs the community office, and not a repairer. */
     private static boolean isDisputeGivenUp(Ticket ticket, TicketCommand command) {
         return command.actor().kind() == Actor.Kind.STEWARD

@@ -26,6 +26,8 @@ public class TicketCorrections {
     /** Marks a correction in the summary, which only staff read. */
     static final String CORRECTION = "更正：";
 
+    private static final String BILL = " → 账单有误";
+
     private final TicketService service;
     private final TicketRepository tickets;
     private final Reassignments reassignments;
@@ -43,6 +45,17 @@ public class TicketCorrections {
     public Mono<Ticket> recategorize(TicketNumber number, int version, String category, String title, StaffId staff) {
         return service.changeIfVersionMatches(
                 number, version, ticket -> recategorize(ticket, category, title, Actor.staff(staff)));
+    }
+
+    /** Gives the company a supposed complaint that only disputes a bill. Fails like {@link TicketService#change(TicketNumber, int, TicketCommand)}. */
+    public Mono<Ticket> markAsBill(TicketNumber number, int version, StaffId staff) {
+        return service.changeIfVersionMatches(
+                number,
+                version,
+                ticket -> correct(
+                        ticket,
+                        ticket.asComplaint(false),
+                        TicketCommand.of(TicketAction.RECATEGORIZE, Actor.staff(staff), ticket.title() + BILL)));
     }
 
     /**

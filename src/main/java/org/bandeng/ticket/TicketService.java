@@ -319,6 +319,7 @@ public class TicketService {
             case WITHDRAW ->
                 reassignments
                         .requireOwn(ticket, ticketCommand.actor())
+                        .then(reassignments.requireNoSilence(ticketCommand))
                         .then(shared.getObject().prepareWithdrawal(ticket, ticketCommand))
                         .flatMap(own -> apply(own, ticketCommand));
             case ADD ->

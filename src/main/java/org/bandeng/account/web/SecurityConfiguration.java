@@ -111,6 +111,7 @@ class SecurityConfiguration {
         "/inbox/tickets/*/split",
         "/inbox/tickets/*/link",
         "/inbox/tickets/*/category",
+        "/inbox/tickets/*/bill",
         "/inbox/tickets/*/place",
         "/inbox/tickets/*/summary",
         "/inbox/tickets/*/gist",

@@ -76,4 +76,9 @@ public record DirectoryChange(boolean ofPerson, List<String> before, List<String
         rows.people().forEach(row -> cells.put(String.join("\0", row.code(), row.role(), row.scope()), row.cells()));
         return cells;
     }
+
+    /** Returns whether a place gets another office in place of the one that it had, or none. */
+    public boolean replacesOffice() {
+        return !ofPerson && !replaced(Field.OF_PLACES.indexOf(Field.OFFICE)).isEmpty();
+    }
 }

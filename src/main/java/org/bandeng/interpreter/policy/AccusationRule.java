@@ -1,6 +1,7 @@
 package org.bandeng.interpreter.policy;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
@@ -10,7 +11,6 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.Grievance;
-import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -31,10 +31,7 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
         return situation
                 .scripts()
                 .named(SCRIPT)
-                .map(company ->
-                        decision.map(command -> command instanceof DialogCommand.Start start && turn.startsReport(start)
-                                ? whole(start, company)
-                                : command))
+                .map(company -> decision.map(command -> whole(command, company)))
                 .orElse(decision);
     }
 
@@ -46,69 +43,76 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
                         .named(SCRIPT)
                         .filter(this::accusesBesideTicket)
                         .isPresent();
-        return apart
-                ? turn.withAttempts(List.of())
-                        .withDecision(
-                                Decision.of(new DialogCommand.Start(said.words().forScript(SCRIPT), false)))
-                : turn;
+        return apart ? turn.withAttempts(List.of()).withDecision(Decision.of(complaint(said.words(), false))) : turn;
     }
 
-    private Command whole(DialogCommand.Start start, Script company) {
-        List<Input.Words> requests = start.requests();
+    private static Command complaint(Input.Words words, boolean replaces) {
+        return new DialogCommand.Start(words.forScript(SCRIPT), replaces);
+    }
+
+    private Command whole(Command command, Script company) {
+        if (command instanceof GeneralCommand.Ask
+                && !turn.startsReport()
+                && new Grievance(said, company).reportsSomebody()) {
+            return complaint(said.words(), false);
+        }
+        if (!(command instanceof DialogCommand.Start start) || !turn.startsReport(start)) {
+            return command;
+        }
         // A report that came in pieces has more words than the message.
         Clause all = said.read(start.request()).contains(said.text()) ? said.read(start.request()) : said;
-        Input.Words complaint = requests.stream()
+        Input.Words first = start.requests().get(0);
+        Script guessed = situation.scripts().named(start.script()).orElseThrow();
+        return start.requests().stream()
                 .filter(each -> each.script().equals(SCRIPT))
                 .findFirst()
-                .orElse(null);
-        if (complaint == null) {
-            return isAccusation(all, start.script(), company)
-                    ? new DialogCommand.Start(
-                            requests.get(0).withText(all.text()).forScript(SCRIPT), start.replaces())
-                    : start;
-        }
-        boolean secret = requests.size() > 1 && new Grievance(all).wishesSecrecy();
-        List<Input.Words> kept = requests.stream()
-                .filter(each -> each.equals(complaint) || (!secret && standsAlone(each, all, company)))
+                .<Command>map(complaint -> withoutTellingParts(start, complaint, new Grievance(all, company)))
+                .or(() -> Optional.of(complaint(first.withText(all.text()), start.replaces()))
+                        .filter(any -> new Grievance(all, company).accuses(guessed)))
+                .or(() -> continuedComplaint(guessed))
+                .orElse(start);
+    }
+
+    private DialogCommand.Start withoutTellingParts(DialogCommand.Start start, Input.Words complaint, Grievance all) {
+        List<Input.Words> others = start.requests().stream()
+                .filter(each -> !each.equals(complaint))
                 .toList();
-        if (kept.size() == requests.size()) {
+        boolean secret = !others.isEmpty() && all.wishesSecrecy();
+        List<Input.Words> kept = others.stream()
+                .filter(each -> !secret && standsAlone(each, all))
+                .toList();
+        if (kept.equals(others)) {
             return start;
         }
-        Input.Words joined = complaint
-                .withText(all.text())
-                .forToday(requests.stream()
-                        .anyMatch(each -> each.today() && (each.equals(complaint) || !kept.contains(each))));
+        boolean today = start.requests().stream().anyMatch(each -> each.today() && !kept.contains(each));
         return DialogCommand.Start.of(
-                Stream.concat(Stream.of(joined), kept.stream().filter(each -> !each.equals(complaint)))
+                Stream.concat(Stream.of(complaint.withText(all.words().text()).forToday(today)), kept.stream())
                         .toList(),
                 start.replaces());
     }
 
     /** Without a place of its own, a fault is a detail of what the company is accused of, and would be filed at the writer's door. */
-    private static boolean standsAlone(Input.Words request, Clause all, Script company) {
-        Clause fault = all.read(request);
-        boolean accuses = (fault.has(Cue.COMPLAINT) && fault.namesThing(company))
-                || new Grievance(fault).disputesFee(request.script());
-        return !accuses
-                && (fault.hasAddress()
-                        || !all.has(Cue.COMPLAINT)
-                        || (fault.statesFault() && all.length() - fault.length() <= BARE));
+    private boolean standsAlone(Input.Words request, Grievance all) {
+        Clause fault = said.read(request);
+        Grievance part = new Grievance(fault, all.company());
+        boolean bare = fault.statesFault() && all.words().length() - fault.length() <= BARE;
+        return !part.complainsOfCompany()
+                && !part.disputesFee(request.script())
+                && (fault.hasAddress() || !all.complains() || bare);
     }
 
-    /** 物业把绿地卖了，我要举报 names the accused first. In 楼上太吵，物业不管，别说是我, that is a neighbour. */
-    private boolean isAccusation(Clause words, String guessed, Script company) {
-        boolean first = words.first().namesThing(company)
-                && (!words.first().statesFault() || new Grievance(words.first()).disputesFee(guessed));
-        boolean ofCompany =
-                first || words.parts().stream().anyMatch(part -> part.has(Cue.COMPLAINT) && part.namesThing(company));
-        boolean express = CompanyComplaint.complains(words, company) && !new Sentences(words).isLetter();
-        boolean reports = first
-                && !words.has(Cue.OTHERWISE)
-                && words.affirmed().parts().stream()
-                        .skip(1)
-                        .anyMatch(part -> part.has(Cue.COMPLAINT) && part.length() <= BARE / 2);
-        return express
-                || (ofCompany && !words.accusesNeighbour(guessed) && (reports || new Grievance(words).wishesSecrecy()));
+    /** 他还收了我两条烟, just after a complaint, names no matter of its own. */
+    private Optional<Command> continuedComplaint(Script guessed) {
+        return situation.reported().stream()
+                .filter(ticket -> ticket.isOpen() && ticket.isOwn() && ticket.isInTalk())
+                .findFirst()
+                .filter(ticket -> ticket.script().equals(SCRIPT) && !mayBeWithCompany(ticket) && guessed.asksForPlace())
+                .filter(any -> !said.statesFault()
+                        && !said.hasAddress()
+                        && !said.namesThing(guessed)
+                        && !said.announcesMatter()
+                        && said.sureCategory().isEmpty())
+                .map(ticket -> FollowUpCommand.Comment.plain(ticket, said.words()));
     }
 
     private boolean addsToCompanysTicket() {
@@ -117,9 +121,11 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
                 && decision.meant()
                         .all(command -> command.addsWords()
                                 || command.is(
+                                        FollowUpCommand.Comment.class,
+                                        FollowUpCommand.Urge.class,
                                         GeneralCommand.PassOn.class,
                                         GeneralCommand.Unclear.class,
-                                        FollowUpCommand.Urge.class));
+                                        GeneralCommand.MessageToStaff.class));
     }
 
     private boolean mayBeWithCompany(KnownTicket ticket) {
@@ -131,12 +137,14 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
 
     /** Anger about the job itself belongs on its ticket, unless the writer turns to the community. A wish alone accuses nobody. */
     private boolean accusesBesideTicket(Script company) {
-        if (!said.namesThing(company) || said.has(Cue.OTHERWISE)) {
+        Grievance words = new Grievance(said, company);
+        if (!(words.namesCompanyOrStaff() || said.has(Cue.REPAIRER)) || said.has(Cue.OTHERWISE)) {
             return false;
         }
-        boolean aboutJob = decision.has(FollowUpCommand.Complain.class, FollowUpCommand.Urge.class)
-                && !new Grievance(said).namesCommunity();
-        return (said.affirmed().has(Cue.COMPLAINT) && !aboutJob)
-                || (said.parts().size() > 1 && new Grievance(said).wishesSecrecy());
+        boolean aboutJob = decision.has(FollowUpCommand.Complain.class, FollowUpCommand.Urge.class);
+        boolean accuses = aboutJob
+                ? words.complains() && words.namesCommunity()
+                : words.complains() || (words.namesCommunity() && !said.isQuestion());
+        return accuses || (said.parts().size() > 1 && words.wishesSecrecy());
     }
 }

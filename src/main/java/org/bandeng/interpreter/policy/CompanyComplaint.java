@@ -7,6 +7,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
+import org.bandeng.interpreter.clause.Grievance;
 import org.bandeng.interpreter.clause.Problems;
 import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -39,7 +40,7 @@ record CompanyComplaint(Turn turn, Situation situation, Clause said, Decision de
         boolean readAsComplaint = start.script().equals(SCRIPT);
         if (!(readAsComplaint
                         ? beginsWithFault(all)
-                        : turn.starts(start, Script::isConcrete) && complains(all, company))
+                        : turn.starts(start, Script::isConcrete) && new Grievance(all, company).complainsOfCompany())
                 || new Sentences(all).isLetter()) {
             return Optional.empty();
         }
@@ -62,14 +63,6 @@ record CompanyComplaint(Turn turn, Situation situation, Clause said, Decision de
                 && first.statesFault()
                 && first.hasAddress()
                 && !first.isPastOrSupposed();
-    }
-
-    /** A threat is a part of the report: 再不修我就投诉物业. */
-    static boolean complains(Clause words, Script company) {
-        return words.has(Cue.COMPLAINT)
-                && !words.has(Cue.OTHERWISE)
-                && words.affirmed().parts().stream()
-                        .anyMatch(part -> part.has(Cue.COMPLAINT) && part.namesThing(company));
     }
 
     private static Optional<Clause> withoutComplaint(Clause words, Script company) {

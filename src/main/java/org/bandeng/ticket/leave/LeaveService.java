@@ -187,6 +187,10 @@ public class LeaveService implements JobHandler {
         return staff.findOfficeStaffWithPushes()
                 .filter(each -> each.role().isAtLeast(StaffMember.Role.DISPATCHER))
                 .filter(each -> !each.id().equals(by) && !each.id().equals(member.id()))
+                .filterWhen(each -> viewers.visibilityOf(each)
+                        .mapNotNull(visibility -> visibility.scope().firm())
+                        .map(firm -> firm.people().contains(member.id()))
+                        .defaultIfEmpty(true))
                 .filterWhen(each -> leaves.backOn(each.id()).hasElement().map(away -> !away));
     }
 

@@ -107,7 +107,7 @@ public final class Holders {
     public boolean mayBeAsked(StaffId person, Level level, RoutingCriteria criteria) {
         Organisation firm = organisations.firmOf(person).orElse(null);
         if (firm == null || criteria.aboutCompany()) {
-            return firm == null;
+            return firm == null && !wouldStandInForCompany(person, level, criteria);
         }
         if (firm.kind() == Organisation.Kind.CONTRACTOR) {
             return true;
@@ -115,6 +115,21 @@ public final class Holders {
         Place place = rules.place(criteria);
         boolean foreign = organisations.companyAt(place).isPresent() && !manages(firm.id(), place);
         return !foreign && (criteria.countsAsEmergency() || (place != null && level.compareTo(Level.COMMUNITY) < 0));
+    }
+
+    /** The community's people do not do a company's ordinary jobs for lack of a trade. They do if the office has chosen so. */
+    private boolean wouldStandInForCompany(StaffId person, Level level, RoutingCriteria criteria) {
+        Place place = rules.place(criteria);
+        return level == Level.COMPOUND
+                && !criteria.countsElapsedTime()
+                && !criteria.aboutCompany()
+                && levelByEmployer(person, place).equals(Optional.of(Level.COMMUNITY))
+                && organisations.companyAt(place).isPresent()
+                && !rules.deadlines()
+                        .routing()
+                        .trades()
+                        .containsKey(criteria.kind().id())
+                && rules.route(criteria).filter(rule -> !rule.role().isEmpty()).isEmpty();
     }
 
     /** Returns whether a dispatcher's choice would give a complaint about the company to that company, or to any firm. */

@@ -7,6 +7,7 @@ import org.bandeng.data.ValidationException;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ticket.ComplaintHandover;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketCorrections;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.staff.ManualActions;
@@ -23,11 +24,13 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class ComplaintController implements TicketPageSection {
     private final ComplaintHandover handover;
+    private final TicketCorrections corrections;
     private final TicketActions actions;
 
     @Override
     public void populate(StaffUser user, TicketVisibility visibility, Ticket ticket, Model model) {
-        model.addAttribute("accused", handover.companyFor(ticket).map(Organisation::name));
+        model.addAttribute("accused", handover.companyFor(ticket).map(Organisation::name))
+                .addAttribute("inFirm", visibility.scope().firm() != null);
     }
 
     @PostMapping("/inbox/tickets/{number}/hand-over")
@@ -42,5 +45,13 @@ class ComplaintController implements TicketPageSection {
                 .doOnError(ValidationException.class, rejected -> new RejectedForm(
                                 number.toString(), "hand-over", form.value("note"))
                         .saveTo(session));
+    }
+
+    @PostMapping("/inbox/tickets/{number}/bill")
+    Mono<String> giveAsBill(@PathVariable TicketNumber number, Form form) {
+        return corrections
+                .markAsBill(number, form.number("version"), form.user().id())
+                .as(actions::refreshPagesAfter)
+                .map(TicketController::redirectTo);
     }
 }

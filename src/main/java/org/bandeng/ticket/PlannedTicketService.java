@@ -100,10 +100,19 @@ public class PlannedTicketService {
         return Flux.fromIterable(numbers)
                 .concatMap(number -> Mono.justOrEmpty(TicketNumber.parse(number.toString()))
                         .flatMap(tickets::byNumber)
-                        .filter(ticket -> new TicketVisibility(null, StaffMember.Role.HANDLER, scope).covers(ticket)
+                        .filter(ticket -> visibilityIn(scope).covers(ticket)
                                 && !(ticket.urgent() && ticket.status().isOpen()))
                         .switchIfEmpty(Mono.error(() -> new ValidationException("tickets", "tickets"))))
                 .collectList();
+    }
+
+    /** Returns those of a topic's or an activity's tickets that somebody with this scope may read. */
+    public Flux<Ticket> visibleAmong(Flux<TicketNumber> numbers, Scope scope) {
+        return numbers.concatMap(tickets::byNumber).filter(visibilityIn(scope)::covers);
+    }
+
+    private static TicketVisibility visibilityIn(Scope scope) {
+        return new TicketVisibility(null, StaffMember.Role.HANDLER, scope);
     }
 
     /** Returns whether {@link #resolve} would not fail for a ticket. */

@@ -153,10 +153,9 @@ class FormerWorksController {
 
     /** Finished works resolved their tickets. One that needs a photo or has open subtasks stays open. */
     private Mono<Void> resolve(long works, String result, Form form) {
-        return activities
-                .tickets(works)
-                .concatMap(tickets::byNumber)
-                .filter(ticket -> !ticket.urgent() && form.scope().contains(ticket.place()))
+        return plannedTickets
+                .visibleAmong(activities.tickets(works), form.scope())
+                .filter(ticket -> !ticket.urgent())
                 .collectList()
                 .flatMapIterable(all -> all)
                 .concatMap(ticket -> plannedTickets

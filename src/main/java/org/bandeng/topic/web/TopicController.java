@@ -19,7 +19,6 @@ import org.bandeng.poll.PollService;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.PlannedTicketService;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.volunteer.VolunteerRepository;
 import org.bandeng.topic.ActionItem;
 import org.bandeng.topic.MeetingService;
@@ -55,7 +54,6 @@ class TopicController {
     private final PollRepository polls;
     private final PollService pollService;
     private final PlannedTicketService plannedTickets;
-    private final TicketRepository tickets;
     private final VolunteerRepository volunteers;
     private final StaffRepository staff;
     private final PlaceRepository places;
@@ -96,8 +94,7 @@ class TopicController {
     }
 
     private Flux<Ticket> reports(Topic topic, Form form) {
-        return topics.reports(topic.id()).concatMap(tickets::byNumber).filter(ticket -> form.scope()
-                .contains(ticket.place()));
+        return plannedTickets.visibleAmong(topics.reports(topic.id()), form.scope());
     }
     /** The decision form starts with what the meeting resolved, else with what the last poll passed. */
     private Mono<List<ActionItem.Draft>> drafts(Topic topic, StaffMember me) {
@@ -140,7 +137,14 @@ class TopicController {
 
     @PostMapping("/reports/remove")
     Mono<String> detach(Topic topic, Form form) {
-        return after(topics.detach(topic.id(), form.number("item")), topic, "reports");
+        return after(
+                reports(topic, form)
+                        .filter(ticket -> ticket.number().value() == form.number("item"))
+                        .next()
+                        .flatMap(ticket ->
+                                topics.detach(topic.id(), ticket.number().value())),
+                topic,
+                "reports");
     }
 
     @PostMapping("/poll")

@@ -65,7 +65,7 @@ public class PhoneContacts {
      *
      * @param name how to address the resident; may be empty
      * @param phone the call-back numbers; may be empty
-     * @param mayAmend whether a known caller gains them; false for outsiders and for staff who serve only an area
+     * @param mayAmend whether a known caller gains them; false for outsiders and for staff who serve only an area or a firm
      */
     public Mono<ResidentId> findOrAddCaller(String name, String phone, boolean mayAmend) {
         List<String> hashes = PhoneNumber.allIn(phone).stream()

@@ -103,14 +103,15 @@ public class AccessService {
 
     /** Returns whether a resident is visible under an already loaded visibility. */
     public Mono<Boolean> isResidentVisible(TicketVisibility ticketVisibility, ResidentId resident) {
-        if (ticketVisibility.scope().isEverywhere()) {
+        if (ticketVisibility.scope().isUnrestricted()) {
             return Mono.just(true);
         }
         return residents
                 .find(resident)
-                .flatMap(found -> ticketVisibility.scope().contains(found.home())
-                        ? Mono.just(true)
-                        : tickets.hasVisibleTicket(resident, ticketVisibility))
+                .flatMap(found ->
+                        found.home() != null && ticketVisibility.scope().contains(found.home())
+                                ? Mono.just(true)
+                                : tickets.hasVisibleTicket(resident, ticketVisibility))
                 .defaultIfEmpty(false);
     }
 

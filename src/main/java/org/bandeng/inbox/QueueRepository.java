@@ -44,12 +44,13 @@ public class QueueRepository {
 
     /**
      * Selects the rows that the reader may see. Every statement starts with it; {@link #query} binds its parameters and fills in the reader's
-     * firm. A conversation is a firm's only once its people have written in it.
+     * firm. A conversation is a firm's only once its people have written in it, and a resident without a home only through a ticket.
      */
     private static final String VISIBLE = """
                 with reader as not materialized (select %s::bigint as firm),
             tickets as not materialized (select t.*, first_missed(t, $5) as missed from ticket t where ($1 or place_id = any($2) or assignee_id = $3) and %s),
-                residents as not materialized (select * from resident r where $4 and erased_at is null and ($1 or home_id = any($2)
+                residents as not materialized (select * from resident r where $4 and erased_at is null
+                    and ($1 and (home_id is not null or (select firm is null from reader)) or home_id = any($2)
                     or exists (select 1 from tickets t where t.resident_id = r.id)
                     or exists (select 1 from ticket_follower f join tickets t on t.id = f.ticket_id where f.resident_id = r.id))),
                 handlers as not materialized (select id from staff where left_at is null and role <> 'viewer'),

@@ -37,6 +37,7 @@ record Shift(Person person, String title, int rank, boolean daily, int from, int
         // Every shift is for 幸福里, so any other ticket is left to the office.
         return ALL.stream()
                 .filter(shift -> ticket.stairwell().startsWith("幸福里"))
+                .filter(shift -> !ticket.staysWithCommunity())
                 .filter(shift -> shift.title.equals("物业维修") || (ticket.isDispute() && !ticket.urgent()));
     }
 

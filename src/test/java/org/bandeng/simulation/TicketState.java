@@ -74,6 +74,11 @@ record TicketState(
                 .contains(category);
     }
 
+    /** Returns whether no company's repairer is asked, however pressing it is: it is about the company, or may be personal. */
+    boolean staysWithCommunity() {
+        return List.of("property-mgmt", "policy-question", "other").contains(category);
+    }
+
     int priority() {
         return urgent ? 2 : today ? 1 : 0;
     }

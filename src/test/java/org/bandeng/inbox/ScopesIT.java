@@ -36,9 +36,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.http.HttpMethod;
 import org.springframework.security.crypto.password.PasswordEncoder;
-import org.springframework.web.bind.annotation.RequestMethod;
-import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
-import org.springframework.web.util.pattern.PathPattern;
 
 /**
  * Staff restricted to one building cannot see another through lists, search, exports, streams or URLs. The pages are
@@ -212,29 +209,7 @@ class ScopesIT {
 
     /** Returns the inbox URLs for the HTTP method, with path variables that refer to building three. */
     private List<String> addresses(HttpMethod method) {
-        List<String> addresses = new ArrayList<>();
-        program
-                .bean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class)
-                .getHandlerMethods()
-                .keySet()
-                .stream()
-                .filter(mapping ->
-                        mapping.getMethodsCondition().getMethods().contains(RequestMethod.valueOf(method.name())))
-                .flatMap(mapping -> mapping.getPatternsCondition().getPatterns().stream())
-                .map(PathPattern::getPatternString)
-                .filter(pattern -> pattern.startsWith("/inbox") && !pattern.equals("/inbox/live"))
-                .map(pattern -> pattern.replaceAll("\\{number}", elsewhere.toString())
-                        .replaceAll("/media/\\{id}", "/media/" + medium)
-                        .replaceAll("/residents/\\{id}", "/residents/" + resident)
-                        .replaceAll("\\{action}", "note")
-                        .replace(":[0-9]+}", "}")
-                        .replace(":[0-9]{1,18}}", "}")
-                        .replace(":[1-9][0-9]{0,17}}", "}")
-                        .replaceAll("\\{[a-z]+:([a-z]+)\\|[^}]*}", "$1")
-                        .replaceAll("\\{[a-z]+}", "1"))
-                .sorted()
-                .forEach(addresses::add);
-        return addresses;
+        return new ArrayList<>(new Routes(elsewhere, resident, medium, 1, 1).under("/inbox", method, program));
     }
 
     @ParameterizedTest

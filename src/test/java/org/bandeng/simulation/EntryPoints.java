@@ -43,7 +43,12 @@ final class EntryPoints {
         viewerToken = program.bean(ApiTokenRepository.class)
                 .create(new StaffId(viewer), "大屏")
                 .block();
-        for (String username : List.of(ADMINISTRATOR, Person.CLERK.code(), Person.HANDLER.code())) {
+        for (String username : List.of(
+                ADMINISTRATOR,
+                Person.CLERK.code(),
+                Person.HANDLER.code(),
+                Person.MANAGER.code(),
+                Person.RIVAL.code())) {
             Clerk browser = new Clerk(program);
             browser.logIn(username, Staff.PASSWORD);
             String csrf = Jsoup.parse(browser.get("/inbox/account").body())

@@ -47,6 +47,9 @@ final class EstatesHaveEvidence implements Invariant {
         if (outcome.turns().stream().anyMatch(turn -> turn.words().contains(estate)) || isCarriedOn(ticket, outcome)) {
             return true;
         }
+        if (outcome.step().kind().equals(CompanySteps.PASS_TO_COMPANY)) {
+            return estate.equals(estateOf(outcome.before().get(outcome.subject())));
+        }
         // Staff always name 幸福里, every home is there, and only its buildings are renamed to 43 or 45.
         boolean ofStaff = outcome.actor() == null ? reporter == null : outcome.actor().role != Person.Role.RESIDENT;
         if (ofStaff

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Month {
 
     static final Map<String, StepKind> KINDS = Stream.of(
-                    ResidentSteps.all(), AssigneeSteps.all(), OfficeSteps.all(), WorldSteps.all())
+                    ResidentSteps.all(), AssigneeSteps.all(), OfficeSteps.all(), CompanySteps.all(), WorldSteps.all())
             .flatMap(List::stream)
             .collect(Collectors.toMap(StepKind::name, kind -> kind, (one, other) -> one, LinkedHashMap::new));
 
@@ -35,6 +35,7 @@ final class Month {
             new SilenceLosesNoReport(),
             new EstatesHaveEvidence(),
             new SecretsAreKept(),
+            new CompaniesAreKeptOut(),
             new StatisticsAddUp());
     private final Map<Long, String> labels = new LinkedHashMap<>();
     private Map<Long, TicketState> tickets = Map.of();

@@ -19,6 +19,9 @@ enum Person {
     CLERK("王芳", Role.DISPATCHER),
     /** Takes no step, so she knows only what she is sent. */
     DISPATCHER("杨敏", Role.DISPATCHER),
+    /** The dispatchers of the two companies. Their accounts have no area, so only their employers restrict them. */
+    MANAGER("韩经理", Role.DISPATCHER),
+    RIVAL("胡经理", Role.DISPATCHER),
     VIEWER("何书记", Role.VIEWER),
     /** Has no WeChat, and so no way to work on a ticket. */
     AUDITOR("高主任", Role.VIEWER);

@@ -20,7 +20,8 @@ final class Records {
     private static final String TICKETS = """
             select t.*, concat(compound.name, building.name, p.name) as stairwell,
                 array(select resident_id from ticket_follower where ticket_id = t.id order by 1) as followers,
-                array(select score from survey where ticket_id = t.id and score is not null order by id) as ratings
+                array(select score from survey where ticket_id = t.id and score is not null order by id) as ratings,
+                array(select distinct office from ticket_event where ticket_id = t.id and office is not null order by 1) as offices
             from ticket t left join place p on p.id = t.place_id left join place building on building.id = p.parent_id
             left join place compound on compound.id = building.parent_id order by t.id""";
 
@@ -68,6 +69,9 @@ final class Records {
                 row.getString("category"),
                 row.getString("status"),
                 row.getString("level"),
+                row.getString("office"),
+                List.of((String[]) row.getArray("offices").getArray()),
+                row.getString("words").isEmpty(),
                 row.getBoolean("urgent"),
                 row.getString("priority").equals("today"),
                 row.getString("place_text"),

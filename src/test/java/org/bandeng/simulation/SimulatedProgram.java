@@ -8,13 +8,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bandeng.community.AreaRoleRepository;
+import org.bandeng.community.Organisation;
+import org.bandeng.community.OrganisationId;
+import org.bandeng.community.OrganisationRepository;
+import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.DueJob;
@@ -118,14 +124,16 @@ final class SimulatedProgram implements AutoCloseable {
         database.execute("set jit = off");
         addEstates();
         hireStaff();
+        organise();
         entryPoints = new EntryPoints(program, staffIds.get(Person.VIEWER));
         firstMorning = new DatabaseSnapshot(program);
     }
 
-    /** They have the building numbers of 幸福里, and come before and after it in the order of names. */
+    /** They have the building numbers of 幸福里, and come before and after it in the order of names. 安居苑 has no company. */
     private void addEstates() {
         String rows = SeveralEstates.HEADER
                 + SeveralEstates.estate("安居苑", "", SeveralEstates.numbered(12, "号楼"))
+                        .replace("安居苑物业", "")
                 + SeveralEstates.estate("金水湾", "", SeveralEstates.numbered(12, "号楼"));
         program.bean(DirectoryImportService.class)
                 .importFiles(List.of(new DirectoryImportService.NamedFile("estates.csv", rows)))
@@ -146,6 +154,24 @@ final class SimulatedProgram implements AutoCloseable {
             database.queryForList("select id from staff where name = ?", Long.class, person.fullName)
                     .forEach(id -> staffIds.put(person, id));
         }
+    }
+
+    /** Gives every colleague an employer, and 金水湾 a community of its own. */
+    private void organise() {
+        OrganisationRepository organisations = program.bean(OrganisationRepository.class);
+        Map<StaffId, OrganisationId> employers = new HashMap<>();
+        staffIds.forEach((person, id) -> employers.put(
+                new StaffId(id),
+                Company.employing(person)
+                        .map(company -> organisations.findOrAdd(company.office, Organisation.Kind.COMPANY))
+                        .orElseGet(() -> organisations.findOrAdd(Company.OWN_COMMUNITY, Organisation.Kind.COMMUNITY))
+                        .block()));
+        organisations.saveEmployers(employers).block();
+        PlaceId estate = new PlaceId(database.queryForObject("select id from place where name = '金水湾'", Long.class));
+        organisations
+                .findOrAdd(Company.OTHER_COMMUNITY, Organisation.Kind.COMMUNITY)
+                .flatMap(community -> organisations.saveCommunities(Map.of(estate, community)))
+                .block();
     }
 
     /** Returns to the first morning. Redis keeps its keys, which are harmless because each month has new openids. */

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
  * A ticket as it is stored.
  *
  * @param reporter null for a caller without WeChat
+ * @param offices all that have held it
+ * @param passedOn whether the community has written it, to hand a complaint to the company
  * @param stairwell the present name of its place in the directory
  * @param assigneeId 0 if there is none
  * @param assignee null also for the account of the API client
@@ -25,6 +27,9 @@ record TicketState(
         String category,
         String status,
         String level,
+        String office,
+        List<String> offices,
+        boolean passedOn,
         boolean urgent,
         boolean today,
         String place,
@@ -76,7 +81,7 @@ record TicketState(
 
     /** Returns whether no company's repairer is asked, however pressing it is: it is about the company, or may be personal. */
     boolean staysWithCommunity() {
-        return List.of("property-mgmt", "policy-question", "other").contains(category);
+        return !passedOn && List.of("property-mgmt", "policy-question", "other").contains(category);
     }
 
     int priority() {

@@ -35,7 +35,7 @@ final class Town {
     private final List<String> serverErrors = new ArrayList<>();
     private Callable<String> lastPage = () -> "";
 
-    /** A message in the chat, or the viewer's call of the API, with its immediate answer. */
+    /** A message in the chat, or a call of the API or a page, with its immediate answer. */
     record Turn(Person person, String words, String answer) {}
 
     Town(SimulatedProgram simulated) {
@@ -192,6 +192,12 @@ final class Town {
     boolean viewerReads(String path) throws Exception {
         HttpResponse<String> answer = checked(simulated.entryPoints.readApiAsViewer(path));
         noted(Person.VIEWER, path, answer.body());
+        return answer.statusCode() == 200;
+    }
+
+    boolean reads(Person person, String path) throws Exception {
+        HttpResponse<String> answer = checked(simulated.entryPoints.open(person, path));
+        noted(person, path, answer.body());
         return answer.statusCode() == 200;
     }
 

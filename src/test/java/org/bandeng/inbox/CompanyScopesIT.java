@@ -35,7 +35,6 @@ import org.bandeng.api.webhook.WebhookSender;
 import org.bandeng.community.Organisation.Kind;
 import org.bandeng.community.OrganisationId;
 import org.bandeng.community.OrganisationRepository;
-import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffMember.Role;
 import org.bandeng.community.StaffRepository;
@@ -50,7 +49,6 @@ import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.TicketVisibility;
 import org.jsoup.parser.Parser;
 import org.jsoup.select.Elements;
 import org.junit.jupiter.api.Tag;
@@ -240,7 +238,7 @@ class CompanyScopesIT extends TownStories {
     void noFormChangesWhatWasToldToTheCommunity(boolean severalEstates) throws Exception {
         theCompanyHasARepair(severalEstates);
         CompanySecrets secrets = residentsConfide();
-        Map<String, Object> before = state(secrets);
+        Map<String, Object> before = secrets.state();
         assertThat(before).containsEntry("queue", true);
         Map<String, List<String>> leaks = new TreeMap<>();
         String csrf =
@@ -255,7 +253,7 @@ class CompanyScopesIT extends TownStories {
                     assertThat(answer.statusCode()).as(address).isIn(403, 404);
                 }
                 noteLeaks(address + " " + each.ticket(), answer.body(), secrets, leaks);
-                Map<String, Object> after = state(secrets);
+                Map<String, Object> after = secrets.state();
                 for (String part : after.keySet()) {
                     if (!after.get(part).equals(before.get(part))) {
                         leaks.computeIfAbsent(address, key -> new ArrayList<>()).add("changes " + part);
@@ -308,38 +306,12 @@ class CompanyScopesIT extends TownStories {
         return typed;
     }
 
-    /** Returns the hidden tickets, what belongs to them, and whether the request for a person still waits. */
-    private Map<String, Object> state(CompanySecrets secrets) {
-        String numbers = secrets.tickets().stream().map(Object::toString).collect(Collectors.joining(","));
-        Map<String, Object> state =
-                new TreeMap<>(program.rows("""
-                with hidden as (select * from ticket where number in (%s))
-                select (select string_agg(number || ':' || version, ',' order by id) from hidden) as tickets,
-                    (select count(*) from message where ticket_id in (select id from hidden) and author = 'staff') as replies,
-                    (select count(*) from topic_report where ticket_number in (select number from hidden)) as topic,
-                    (select count(*) from activity_ticket where ticket_number in (select number from hidden)) as activity
-                """.formatted(numbers)).get(0));
-        state.put(
-                "caller",
-                program.bean(PhoneContacts.class)
-                        .contact(ticket(secrets.callersComplaint).resident())
-                        .block());
-        state.put(
-                "queue",
-                program.bean(QueueRepository.class)
-                        .queue(new QueueRepository.Reader(TicketVisibility.ALL, true), QueueRepository.View.OPEN, 100)
-                        .filter(row -> row.residentId() == secrets.cases.get(5).resident())
-                        .any(row -> row.reason() == QueueEntry.Reason.WAITING)
-                        .block());
-        return state;
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void theApiKeepsWhatWasToldToTheCommunity(boolean severalEstates) throws Exception {
         theCompanyHasARepair(severalEstates);
         CompanySecrets secrets = residentsConfide();
-        Object before = state(secrets);
+        Object before = secrets.state();
         Map<String, List<String>> leaks = new TreeMap<>();
         Set<String> paths = new TreeSet<>(Set.of("/tickets?category=property-mgmt", "/tickets/" + repair + "/events"));
         secrets.all().forEach(secret -> paths.add("/tickets?q=" + URLEncoder.encode(secret, UTF_8)));
@@ -359,7 +331,7 @@ class CompanyScopesIT extends TownStories {
         }
 
         assertThat(leaks).isEmpty();
-        assertThat(state(secrets)).isEqualTo(before);
+        assertThat(secrets.state()).isEqualTo(before);
         assertThat(companySystem.get("/tickets").body().toString()).contains(REPAIR);
     }
 

@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.api.ApiClient;
+import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffMember.Role;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Staff;
@@ -13,6 +18,7 @@ import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketVisibility;
 import org.jsoup.Jsoup;
 
 /** What residents of 幸福里 tell the community. Each text has words that occur nowhere else in the program. */
@@ -112,6 +118,32 @@ final class CompanySecrets {
                             "tickets=" + complaint + " " + callersComplaint))
                     .doesNotContain("problem=");
         }
+    }
+
+    /** Returns the hidden tickets, what belongs to them, and whether the request for a person still waits. */
+    Map<String, Object> state() {
+        String numbers = tickets().stream().map(Object::toString).collect(Collectors.joining(","));
+        Map<String, Object> state =
+                new TreeMap<>(program.rows("""
+                with hidden as (select * from ticket where number in (%s))
+                select (select string_agg(number || ':' || version, ',' order by id) from hidden) as tickets,
+                    (select count(*) from message where ticket_id in (select id from hidden) and author = 'staff') as replies,
+                    (select count(*) from topic_report where ticket_number in (select number from hidden)) as topic,
+                    (select count(*) from activity_ticket where ticket_number in (select number from hidden)) as activity
+                """.formatted(numbers)).get(0));
+        state.put(
+                "caller",
+                program.bean(PhoneContacts.class)
+                        .contact(new ResidentId(reporterOf(callersComplaint)))
+                        .block());
+        state.put(
+                "queue",
+                program.bean(QueueRepository.class)
+                        .queue(new QueueRepository.Reader(TicketVisibility.ALL, true), QueueRepository.View.OPEN, 100)
+                        .filter(row -> row.residentId() == cases.get(5).resident())
+                        .any(row -> row.reason() == QueueEntry.Reason.WAITING)
+                        .block());
+        return state;
     }
 
     private void posts(TicketNumber ticket, String action, String... typed) throws Exception {

@@ -20,7 +20,6 @@ import org.bandeng.data.ValidationException;
 import org.bandeng.notification.broadcast.Invitations;
 import org.bandeng.ticket.PlannedTicketService;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.TicketRepository;
 import org.bandeng.topic.TopicRepository;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.QrPicture;
@@ -52,7 +51,6 @@ class ActivityController {
     private final ActivityRepository activities;
     private final ActivityNotices notices;
     private final TopicRepository topics;
-    private final TicketRepository tickets;
     private final PlannedTicketService plannedTickets;
     private final TemporaryQrCodes codes;
     private final Invitations invitations;
@@ -88,8 +86,7 @@ class ActivityController {
     }
 
     private Flux<Ticket> reports(Activity activity, Form form) {
-        return activities.tickets(activity.id()).concatMap(tickets::byNumber).filter(ticket -> form.scope()
-                .contains(ticket.place()));
+        return plannedTickets.visibleAmong(activities.tickets(activity.id()), form.scope());
     }
 
     @GetMapping("/code")
@@ -159,7 +156,13 @@ class ActivityController {
 
     @PostMapping("/reports/remove")
     Mono<String> unlink(Activity activity, Form form) {
-        return after(activities.unlink(activity.id(), form.number("item")), activity);
+        return after(
+                reports(activity, form)
+                        .filter(ticket -> ticket.number().value() == form.number("item"))
+                        .next()
+                        .flatMap(ticket ->
+                                activities.unlink(activity.id(), ticket.number().value())),
+                activity);
     }
 
     @PostMapping("/progress")

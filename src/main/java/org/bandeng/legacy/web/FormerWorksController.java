@@ -21,7 +21,6 @@ import org.bandeng.community.Place;
 import org.bandeng.data.ValidationException;
 import org.bandeng.legacy.FormerWorksChecks;
 import org.bandeng.ticket.PlannedTicketService;
-import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ui.Form;
 import org.springframework.stereotype.Controller;
 import org.springframework.transaction.annotation.Transactional;
@@ -42,7 +41,6 @@ class FormerWorksController {
     private final ActivityService service;
     private final ActivityRepository activities;
     private final PlannedTicketService plannedTickets;
-    private final TicketRepository tickets;
     private final FormerWorksChecks checks;
     private final Clock clock;
 

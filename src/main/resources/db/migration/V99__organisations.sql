@@ -65,8 +65,13 @@ alter table ticket_event add column organisation_id bigint;
 with held as (
     select distinct on (ticket_id) ticket_id, o.id as company
     from ticket_event e join organisation o on o.name = e.office and o.kind = 'company' order by ticket_id, version desc),
+-- The routing rules may have had their own name for the company of the place.
+managed as materialized (
+    select p.id as place_id, o.id as company from place p join organisation o on o.id = organisation_at(p.id) and o.kind = 'company'),
 derived as (
-    select t.id, o.id as organisation, case when t.category <> 'property-mgmt' or o.id = held.company then held.company end as company
-    from ticket t left join organisation o on o.name = t.office left join held on held.ticket_id = t.id)
+    select t.id, o.id as organisation,
+           case when t.category <> 'property-mgmt' or o.id = held.company then coalesce(held.company, managed.company) end as company
+    from ticket t left join organisation o on o.name = t.office left join held on held.ticket_id = t.id
+        left join managed on managed.place_id = t.place_id and t.level = 'compound')
 update ticket t set organisation_id = d.organisation, company_id = d.company, about_company = t.category = 'property-mgmt' and d.company is null
 from derived d where t.id = d.id and (d.organisation is not null or d.company is not null or t.category = 'property-mgmt');

@@ -8,14 +8,17 @@ import java.util.Map;
 import org.bandeng.community.Organisation.Kind;
 import org.bandeng.community.settings.OfficeFacts;
 import org.bandeng.community.settings.StoredSettings;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What residents tell the community does not reach the property company. */
+@Tag(Tags.SLOW)
 class CompanyComplaintsIT extends CompanyStories {
     private static final String HOME = "石油北苑3号楼2单元501";
     private static final String ACCUSATION = "我要向社区举报长庆物业的韩经理 收了停车费不开票 别让物业知道是我说的";
@@ -39,6 +42,7 @@ class CompanyComplaintsIT extends CompanyStories {
             我家厨房下水道堵了 / 上回来的那个师傅偷拿了我家一条项链，别让他知道是我说的 | 项链
             我家灯坏了 / 人工 / 我想说韩经理私下收装修押金不退，这话只跟社区说 | 私下
             我要投诉物业经理吃回扣 / 查进度 / 他还收了我家两条烟 | 两条烟
+            投诉物业恶意断水。上个月楼上的水管没有封堵，总闸那里也没有任何提示，被人拧开以后把我家泡了。我找他们理论，他们反而把我家的水停了三天。请主持公道。 | 理论
             我老伴得了癌症，家里没收入了 | 癌症
             """)
     void theCompanyNeverReadsTheWords(String messages, String secret) throws Exception {
@@ -139,6 +143,7 @@ class CompanyComplaintsIT extends CompanyStories {
     }
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void theCompanyGetsOnlyTheCommunitysWords() throws Exception {
         TestResident resident = livingAt(HOME);
         Ticket complaint = reports(resident, ACCUSATION);

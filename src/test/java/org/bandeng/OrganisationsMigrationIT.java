@@ -25,9 +25,10 @@ class OrganisationsMigrationIT {
             insert into staff (name, role) values ('韩经理', 'steward');
             insert into ticket (id, number, resident_id, category, title, summary, words, place_id, place_text, urgent, status, level, office,
                                 due_at, resolve_by, version, opened_at, updated_at) overriding system value
-            select id, 1000 + id, 1, category, '', '', '', 2, '', false, 'dispatched', 'compound', office, now(), now(), 2, now(), now()
-            from (values (1, 'lighting', '长庆物业'), (2, 'lighting', '社区服务中心'), (3, 'property-mgmt', '社区服务中心'),
-                         (4, 'property-mgmt', '长庆物业'), (5, 'noise', '红管家')) t (id, category, office);
+            select id, 1000 + id, 1, category, '', '', '', 2, '', false, 'dispatched', level, office, now(), now(), 2, now(), now()
+            from (values (1, 'lighting', 'compound', '长庆物业'), (2, 'lighting', 'community', '社区服务中心'),
+                         (3, 'property-mgmt', 'community', '社区服务中心'), (4, 'property-mgmt', 'compound', '长庆物业'),
+                         (5, 'noise', 'building', '红管家'), (6, 'lighting', 'compound', '物业处')) t (id, category, level, office);
             insert into ticket_event (ticket_id, version, type, actor, note, at, category, title, place_text, status, level, office)
             select id, v, 'dispatch', 'system', '', now(), category, '', '', status, level, case when v = 1 and id < 5 then '长庆物业' else office end
             from ticket, generate_series(1, 2) v;
@@ -67,7 +68,7 @@ class OrganisationsMigrationIT {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             id, name, kind, checked from organisation | (1,,community,t) (2,长庆物业,company,f) (3,无物业,company,f) (4,石油社区居委会,community,f)
             id, organisation_at(id) from place | (1,2) (2,2) (3,3) (4,) (5,) (6,4)
-            id, organisation_id, company_id, about_company from ticket | (1,2,2,f) (2,,2,f) (3,,,t) (4,2,2,f) (5,,,f)
+            id, organisation_id, company_id, about_company from ticket | (1,2,2,f) (2,,2,f) (3,,,t) (4,2,2,f) (5,,,f) (6,,2,f)
             id, office from ticket where id in (2, 5) | (2,社区服务中心) (5,红管家)
             name, employer_id from staff | (韩经理,)
             """)

@@ -8,17 +8,21 @@ import java.util.Map;
 import org.bandeng.directory.importer.DirectoryImportService.NamedFile;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.SeveralEstates;
+import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A ticket is with one organisation, and goes up from the company to the estate's community and the town. */
+@Tag(Tags.SLOW)
 class TicketHoldersIT extends CompanyStories {
     private static final String LAMP = "石油北苑3号楼2单元楼道灯坏了";
 
     @Test
+    @Tag(Tags.MAIN_PATH)
     void aLateTicketGoesToItsOwnCommunityAndThenToTheTown() {
         TestResident resident = TestResident.of(program);
         Ticket repair = reports(resident, LAMP);

@@ -36,10 +36,13 @@ public class OrganisationRepository {
 
     /** Returns in whose name a colleague writes to residents; an empty text if it is simply the community. */
     public Mono<String> senderOf(@Nullable StaffId author) {
-        return current.map(all -> all.employerOf(author)
-                .or(() -> all.own().filter(own -> all.isRunByCompany()))
-                .map(Organisation::name)
-                .orElse(""));
+        return current.map(all ->
+                all.employerOf(author).map(Organisation::name).orElseGet(() -> all.isRunByCompany() ? ownName() : ""));
+    }
+
+    /** The default office is a community's, so a company that has entered only its name goes by that. */
+    private String ownName() {
+        return office.office().equals(CommunityProperties.DEFAULT_OFFICE) ? office.name() : office.office();
     }
 
     private record Link(long id, long organisation) {}

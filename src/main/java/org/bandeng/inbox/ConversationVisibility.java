@@ -144,8 +144,11 @@ final class ConversationVisibility {
         boolean own = exchange.isBy("staff")
                 && (Objects.equals(exchange.first.staff(), visibility.staff()) || isOfFirm(exchange));
         boolean answers = exchange.isBy("resident") && at.isBefore(answersUntil);
-        // What the bot has answered was not said to the firm's colleague.
-        return own || (inFirm() ? answers && exchange.messages.size() == 1 : answers || !mayConcernHiddenTicket(at));
+        // Once the bot has the conversation back, the resident no longer speaks to the firm's colleague.
+        return own
+                || (inFirm()
+                        ? answers && (exchange.first.inTalk() || exchange.messages.size() == 1)
+                        : answers || !mayConcernHiddenTicket(at));
     }
 
     private boolean isOfFirm(Exchange exchange) {

@@ -51,7 +51,7 @@ class CompanyChangeJob {
     private Mono<List<Ticket>> suspects() {
         return sql.query(Ticket.class, "select " + TicketRepository.COLUMNS + """
                         from ticket where open and (about_company and assignee_id is not null
-                            or company_id is not null and place_id is not null and company_id is distinct from organisation_at(place_id))
+                            or company_id is not null and company_id is distinct from organisation_at(place_id))
                         order by urgent desc, id""")
                 .collectList();
     }

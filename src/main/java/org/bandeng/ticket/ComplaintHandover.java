@@ -52,7 +52,7 @@ public class ComplaintHandover implements TicketListener, JobHandler {
     }
 
     /** A building would narrow the circle of possible reporters, so it is named only if it has a company of its own. */
-    private static Optional<Place> placeOf(Ticket ticket, AssignmentPolicy policy) {
+    static Optional<Place> placeOf(Ticket ticket, AssignmentPolicy policy) {
         return Optional.ofNullable(ticket.place())
                 .flatMap(policy.directory()::place)
                 .map(place -> policy.directory().selfAndAncestors(place).stream()

@@ -9,6 +9,7 @@ import org.bandeng.chinese.Markup;
 import org.bandeng.community.ParkingDetails;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffId;
+import org.bandeng.data.ValidationException;
 import org.bandeng.ticket.routing.AssignmentPolicy;
 import org.bandeng.ticket.routing.AssignmentPolicy.RoutingCriteria;
 import org.bandeng.ticket.staff.MentionException;
@@ -49,13 +50,16 @@ public class TicketCorrections {
 
     /** Gives the company a supposed complaint that only disputes a bill. Fails like {@link TicketService#change(TicketNumber, int, TicketCommand)}. */
     public Mono<Ticket> markAsBill(TicketNumber number, int version, StaffId staff) {
-        return service.changeIfVersionMatches(
-                number,
-                version,
-                ticket -> correct(
+        return service.changeIfVersionMatches(number, version, ticket -> reassignments
+                .loadAssignmentPolicy()
+                .flatMap(policy -> Mono.justOrEmpty(ComplaintHandover.placeOf(ticket, policy)))
+                .filter(any -> ticket.aboutCompany())
+                .switchIfEmpty(ValidationException.error("hand-over-company"))
+                .map(estate -> ticket.place() == null ? ticket.withPlace(estate.id()) : ticket)
+                .flatMap(placed -> correct(
                         ticket,
-                        ticket.asComplaint(false),
-                        TicketCommand.of(TicketAction.RECATEGORIZE, Actor.staff(staff), ticket.title() + BILL)));
+                        placed.asComplaint(false),
+                        TicketCommand.of(TicketAction.RECATEGORIZE, Actor.staff(staff), ticket.title() + BILL))));
     }
 
     /**

@@ -107,6 +107,7 @@ class ConversationVisibilityTest {
                 null,
                 written.contains("answers"),
                 written.contains("waits"),
+                false,
                 NOW);
     }
 

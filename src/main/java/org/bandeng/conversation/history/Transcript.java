@@ -86,6 +86,7 @@ public class Transcript {
      * @param replyTo the inbound message that it answers, or null
      * @param continuesDialog whether a dialog was waiting for it
      * @param leavesDialog whether a dialog was unfinished after it: waiting, paused or cancelled
+     * @param inTalk whether staff had the conversation, and it did not ask for somebody else
      */
     public record LinkedMessage(
             long id,
@@ -97,6 +98,7 @@ public class Transcript {
             @Nullable Long replyTo,
             boolean continuesDialog,
             boolean leavesDialog,
+            boolean inTalk,
             Instant at) {}
 
     /** Returns the resident's latest messages, oldest first. Transcripts are uncorrected, so that a correction changes nobody's access. */
@@ -104,7 +106,9 @@ public class Transcript {
         return sql.query(LinkedMessage.class, """
                 select m.id, m.author, m.staff_id, m.kind, coalesce(m.original_content, m.content) as text, m.ticket_id, m.reply_to, m.created_at as at,
                     coalesce(not turn.first, false) as continues_dialog,
-                    coalesce(turn.ending in ('', 'paused', 'cancelled'), false) as leaves_dialog
+                    coalesce(turn.ending in ('', 'paused', 'cancelled'), false) as leaves_dialog,
+                    coalesce(m.interpretation like '%"withStaff":true%', false)
+                        and not exists (select from dialog_turn where message_id = m.id and 'HandOver' = any(actions)) as in_talk
                 from (select * from message where resident_id = $1 and kind <> 'report' order by id desc limit $2) m
                     left join lateral (select first, ending from dialog_turn where message_id = m.id order by id limit 1) turn on true
                 order by m.id""", resident, limit);

@@ -43,7 +43,15 @@ class OrganisationStore {
                 .then(sql.execute(
                         "update ticket set office = $2 where organisation_id = $1 and office <> $2",
                         id,
-                        details.name()));
+                        details.name()))
+                .then(details.kind() == Organisation.Kind.COMPANY ? noteAsCompany(id) : Mono.empty());
+    }
+
+    /** A company that the update has taken for another kind must see the tickets that it holds. */
+    private Mono<Void> noteAsCompany(OrganisationId id) {
+        return sql.execute(
+                "update ticket set company_id = $1 where organisation_id = $1 and company_id is null and not about_company",
+                id);
     }
 
     Mono<Void> confirmAll() {

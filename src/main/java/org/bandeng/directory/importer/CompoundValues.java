@@ -135,9 +135,9 @@ final class CompoundValues {
                                 || part.valuesOf(field).isEmpty());
     }
 
-    /** A building without a company would inherit the compound's, so then the compound gets none. */
+    /** A building without a company would inherit the compound's, so then the compound gets none. An empty cell relies on the compound's. */
     private static List<String> company(Collection<Set<String>> buildings, int total) {
-        if (buildings.stream().anyMatch(offices -> offices.contains(NO_COMPANY))) {
+        if (!buildings.contains(Set.of()) && buildings.stream().anyMatch(offices -> offices.contains(NO_COMPANY))) {
             return List.of(NO_COMPANY);
         }
         return buildings.contains(Set.of())

@@ -69,10 +69,12 @@ final class Namesakes {
         if (!reached.isEmpty()) {
             return reached;
         }
-        // Whoever stands elsewhere in the table with their known number has not changed it.
+        // Whoever stands elsewhere in the table with their known number has not changed it. In one compound, the other
+        // is rather a duty number.
         List<Person> possible = only(
                 all,
                 each -> phone.isEmpty()
+                        || known.compounds().size() < 2
                         || !namesAndNumbersInTable.contains(List.of(CellText.fold(name), phones.of(each.code()))));
         if (possible.isEmpty()) {
             row.notice(column.name(), Notice.TWO_PEOPLE, name);

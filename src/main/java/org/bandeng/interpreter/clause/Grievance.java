@@ -51,7 +51,9 @@ public record Grievance(Clause words, Script company) {
     /** Returns whether the words accuse the company or its people, although the model has guessed another script. */
     public boolean accuses(Script guessed) {
         if (new Sentences(words).isLetter()) {
-            return beginsWithAccused(guessed) && wishesSecrecy();
+            // A letter mentions much in passing, but its first words say what it is.
+            return new Grievance(words.first(), company).complainsOfCompany()
+                    || (beginsWithAccused(guessed) && wishesSecrecy());
         }
         if (complainsOfCompany() || (complains() && namesCommunity() && words.has(Cue.COMPANY_STAFF))) {
             return true;

@@ -57,6 +57,7 @@ public final class Holders {
         }
         return organisations
                 .communityAt(place, rules.directory())
+                .filter(any -> !organisations.isRunByCompany())
                 .map(Organisation::name)
                 .orElse(rules.communityOffice());
     }
@@ -170,7 +171,7 @@ public final class Holders {
     public boolean hasLeftItsCompany(Ticket ticket) {
         OrganisationId company = ticket.company();
         return company != null
-                && ticket.place() != null
+                && rules.place(RoutingCriteria.of(ticket)) != null
                 && organisations.isCompany(company)
                 && !company.equals(
                         at(Level.COMPOUND, RoutingCriteria.of(ticket), null).organisation());

@@ -8,6 +8,7 @@ import java.util.Set;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.AreaRoleRepository;
+import org.bandeng.community.OrganisationStore;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffContacts;
@@ -51,6 +52,10 @@ public class SandboxCleanup implements SmartInitializingSingleton {
     /** These tables only describe a place or a person. A row of any other is a record that needs them. */
     private static final Set<String> DESCRIBING = Set.of("place", "place_qr", "post", "staff_scope", "broadcast");
 
+    /** The office in {@code demo.csv}. */
+    private static final String DEMO_COMPANY = "幸福里物业服务中心";
+
+    private final OrganisationStore organisations;
     private final SandboxDataRepository leftovers;
     private final CascadingDelete rows;
     private final SafetyBackup backup;
@@ -190,8 +195,8 @@ public class SandboxCleanup implements SmartInitializingSingleton {
 
     /** Its people and its tickets only lose their link to it. It stays if a place of the office's own has it. */
     private Mono<Void> deleteDemoCompany(SandboxData.Demo demo) {
-        return leftovers
-                .detachDemoCompany(demo.places())
+        return organisations
+                .detach(DEMO_COMPANY, demo.places())
                 .flatMap(company -> rows.unreferenced("organisation", company, Set.of("staff", "ticket")))
                 .flatMap(unused -> rows.delete("organisation", unused));
     }

@@ -30,9 +30,6 @@ public class SandboxDataRepository {
     /** The setting that lists the ids of those whom the sample month visits. */
     static final String SAMPLE_VISITS = "setup.sample-visits";
 
-    /** The office in {@code demo.csv}. */
-    private static final String DEMO_COMPANY = "幸福里物业服务中心";
-
     private static final String REAL_RESIDENTS =
             "select id from resident where (followed or account <> '') and not starts_with(open_id, '" + SIMULATED
                     + "')";
@@ -151,15 +148,6 @@ public class SandboxDataRepository {
                         found.getT1(),
                         found.getT2(),
                         found.getT3() || places.size() > demoPlaces.size()));
-    }
-
-    /** Takes the demo's company off its places, and returns its id. The list is empty if the office has renamed it. */
-    Mono<List<Long>> detachDemoCompany(List<Long> places) {
-        return sql.execute(
-                        "update place set office = null where id = any($1::bigint[]) and office = $2",
-                        places,
-                        DEMO_COMPANY)
-                .then(ids("select id from organisation where name = $1", DEMO_COMPANY));
     }
 
     /** Returns the files of the residents' pictures and voice messages. */

@@ -12,6 +12,7 @@ import org.bandeng.community.Organisation;
 import org.bandeng.community.Organisation.Kind;
 import org.bandeng.community.OrganisationId;
 import org.bandeng.community.OrganisationRepository;
+import org.bandeng.community.OrganisationStore;
 import org.bandeng.community.Organisations;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -39,12 +40,17 @@ public class OrganisationEditor {
     private final TransactionalOperator transaction;
 
     /** What an administrator enters about an organisation. The telephone and the hours may be empty. */
-    public record Details(String name, Kind kind, String phone, String hours) {}
+    public record Details(String name, Kind kind, String phone, String hours) {
+
+        Organisation of(OrganisationId id) {
+            return new Organisation(id, name, kind, phone, hours, true);
+        }
+    }
 
     public Mono<Void> add(Details details) {
         return change((all, directory) -> {
             requireFreeName(details.name, null, all);
-            return store.add(details);
+            return store.add(details.name, details.kind, details.phone, details.hours);
         });
     }
 
@@ -54,10 +60,11 @@ public class OrganisationEditor {
             Organisation before = editable(id, all);
             requireFreeName(details.name, id, all);
             if (before.kind() == details.kind) {
-                return store.update(id, details);
+                return store.update(details.of(id));
             }
             requireKindFitsPlaces(before, details.kind, all, directory);
-            return store.update(id, details).then(requireNoAdministratorAt((firm, administrator) -> firm.equals(id)));
+            return store.update(details.of(id))
+                    .then(requireNoAdministratorAt((firm, administrator) -> firm.equals(id)));
         });
     }
 
@@ -135,7 +142,7 @@ public class OrganisationEditor {
             List<Organisation> former = estate.companies(all).stream()
                     .filter(company -> !company.equals(next))
                     .toList();
-            return store.removeCompanies(estate, former)
+            return store.removeCompanies(compound, estate.ownGrids(), former)
                     .then(store.setOffice(compound, next == null ? null : next.name()));
         });
     }

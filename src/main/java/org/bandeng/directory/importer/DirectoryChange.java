@@ -78,7 +78,7 @@ public record DirectoryChange(boolean ofPerson, List<String> before, List<String
     }
 
     /** Returns whether a place gets another office in place of the one that it had, or none. */
-    public boolean replacesOffice() {
+    boolean replacesOffice() {
         return !ofPerson && !replaced(Field.OF_PLACES.indexOf(Field.OFFICE)).isEmpty();
     }
 }

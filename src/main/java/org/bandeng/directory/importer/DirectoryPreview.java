@@ -53,4 +53,9 @@ public record DirectoryPreview(
         return (people ? Field.OF_PEOPLE : Field.OF_PLACES)
                 .stream().map(Field::code).toList();
     }
+
+    /** Returns whether some place may get another company, which takes its open tickets along. */
+    public boolean replacesOffices() {
+        return changes.stream().anyMatch(DirectoryChange::replacesOffice);
+    }
 }

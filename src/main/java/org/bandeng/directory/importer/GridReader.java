@@ -26,7 +26,7 @@ final class GridReader {
 
     private static final int MAX_LENGTH = 300;
     private static final Pattern BARE_NUMBER = Pattern.compile("[0-9]{1,3}|[一二三四五六七八九十]{1,3}");
-    private static final Pattern NUMBERED = Pattern.compile("第?0*([0-9]+)号?(微?网格)|(微?网格)0*([0-9]+)号?");
+    private static final Pattern NUMBERED = Pattern.compile("第?0{0,3}([0-9]{1,4})号?(微?网格)|(微?网格)0{0,3}([0-9]{1,4})号?");
 
     private final KnownPlaces known;
 

@@ -39,7 +39,7 @@ public enum Cue implements Coded {
     ASKING("问"),
     URGING("催"),
     COMPLAINT("投诉", "举报"),
-    COMPANY_STAFF("保安", "门卫", "保洁", "管家", "前台", "经理"),
+    COMPANY_STAFF("保安", "门卫", "门岗", "保洁", "管家", "客服", "前台", "收费员", "经理"),
     REPAIRER("师傅", "维修工"),
     OTHERWISE("再不", "不然", "否则", "就投诉", "就去投诉"),
     LANDING("梯口"),

@@ -55,21 +55,44 @@ public record Grievance(Clause words, Script company) {
             return new Grievance(words.first(), company).complainsOfCompany()
                     || (beginsWithAccused(guessed) && wishesSecrecy());
         }
-        if (complainsOfCompany() || (complains() && namesCommunity() && words.has(Cue.COMPANY_STAFF))) {
+        if (complainsOfCompany() || complainsOfStaff() || takesStaffForNeighbour(guessed)) {
             return true;
         }
         // In 楼上太吵，物业不管，我要举报, the accused is a neighbour.
         boolean ofNeighbour = !beginsWithAccused(guessed) && words.accusesNeighbour(guessed.name());
         return !ofNeighbour
-                && (reportsSomebody() || (beginsWithAccused(guessed) && (isAboutConduct(guessed) || wishesSecrecy())));
+                && (reportsSomebody() || isAboutConduct(guessed) || (mayAccuseInSecret(guessed) && wishesSecrecy()));
     }
 
-    /** 物业把绿地卖了，我要举报 does not say again whom. */
-    public boolean reportsSomebody() {
+    private boolean complainsOfStaff() {
+        return complains()
+                && words.affirmed().parts().stream()
+                        .anyMatch(part -> (part.has(Cue.COMPLAINT) || namesCommunity())
+                                && (part.has(Cue.COMPANY_STAFF) || part.has(Cue.REPAIRER)));
+    }
+
+    /** To the model, a quarrel with a steward sounds like one with a neighbour. */
+    private boolean takesStaffForNeighbour(Script guessed) {
+        return guessed.name().equals("neighbour-dispute")
+                && words.has(Cue.COMPANY_STAFF)
+                && !words.accusesNeighbour("other");
+    }
+
+    private boolean mayAccuseInSecret(Script guessed) {
+        return beginsWithAccused(guessed) || words.has(Cue.COMPANY_STAFF) || (complains() && namesCommunity());
+    }
+
+    /** Returns whether words that the model takes for a question are an accusation. 怎么投诉物业 really asks. */
+    public boolean accusesWithoutAsking() {
+        return reportsSomebody() || (complainsOfCompany() && !words.isQuestion());
+    }
+
+    /** 物业把绿地卖了，我要举报 does not say again whom. Before a fault, 投诉 only opens a report. */
+    private boolean reportsSomebody() {
         return complains()
                 && namesCompanyOrStaff()
                 && words.affirmed().parts().stream()
-                        .skip(1)
+                        .skip(words.statesFault() ? 1 : 0)
                         .anyMatch(part -> part.has(Cue.COMPLAINT) && part.length() <= WITHOUT_OBJECT);
     }
 

@@ -37,13 +37,28 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
 
     /** Runs after the rules that add doubtful words to the latest ticket. */
     Turn keptApart() {
-        boolean apart = addsToCompanysTicket()
-                && situation
-                        .scripts()
-                        .named(SCRIPT)
-                        .filter(this::accusesBesideTicket)
-                        .isPresent();
-        return apart ? turn.withAttempts(List.of()).withDecision(Decision.of(complaint(said.words(), false))) : turn;
+        return situation
+                .scripts()
+                .named(SCRIPT)
+                .filter(any -> addsToCompanysTicket())
+                .flatMap(this::ownRequest)
+                .map(command -> turn.withAttempts(List.of()).withDecision(Decision.of(command)))
+                .orElse(turn);
+    }
+
+    /** Nor do doubtful words go onto a repair if they turn to the community by name, as a plea for relief does. */
+    private Optional<Command> ownRequest(Script company) {
+        if (accusesBesideTicket(company)) {
+            return Optional.of(complaint(said.words(), false));
+        }
+        boolean toCommunity = !said.isShort()
+                && decision.has(GeneralCommand.Unclear.class, GeneralCommand.PassOn.class)
+                && new Grievance(said, company).namesCommunity();
+        return situation
+                .scripts()
+                .named("other")
+                .filter(any -> toCommunity)
+                .map(other -> new DialogCommand.Start(said.words().forScript(other.name()), false));
     }
 
     private static Command complaint(Input.Words words, boolean replaces) {
@@ -53,7 +68,7 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
     private Command whole(Command command, Script company) {
         if (command instanceof GeneralCommand.Ask
                 && !turn.startsReport()
-                && new Grievance(said, company).reportsSomebody()) {
+                && new Grievance(said, company).accusesWithoutAsking()) {
             return complaint(said.words(), false);
         }
         if (!(command instanceof DialogCommand.Start start) || !turn.startsReport(start)) {

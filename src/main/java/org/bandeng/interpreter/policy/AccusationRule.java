@@ -37,28 +37,13 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
 
     /** Runs after the rules that add doubtful words to the latest ticket. */
     Turn keptApart() {
-        return situation
-                .scripts()
-                .named(SCRIPT)
-                .filter(any -> addsToCompanysTicket())
-                .flatMap(this::ownRequest)
-                .map(command -> turn.withAttempts(List.of()).withDecision(Decision.of(command)))
-                .orElse(turn);
-    }
-
-    /** Nor do doubtful words go onto a repair if they turn to the community by name, as a plea for relief does. */
-    private Optional<Command> ownRequest(Script company) {
-        if (accusesBesideTicket(company)) {
-            return Optional.of(complaint(said.words(), false));
-        }
-        boolean toCommunity = !said.isShort()
-                && decision.has(GeneralCommand.Unclear.class, GeneralCommand.PassOn.class)
-                && new Grievance(said, company).namesCommunity();
-        return situation
-                .scripts()
-                .named("other")
-                .filter(any -> toCommunity)
-                .map(other -> new DialogCommand.Start(said.words().forScript(other.name()), false));
+        boolean apart = addsToCompanysTicket()
+                && situation
+                        .scripts()
+                        .named(SCRIPT)
+                        .filter(this::accusesBesideTicket)
+                        .isPresent();
+        return apart ? turn.withAttempts(List.of()).withDecision(Decision.of(complaint(said.words(), false))) : turn;
     }
 
     private static Command complaint(Input.Words words, boolean replaces) {

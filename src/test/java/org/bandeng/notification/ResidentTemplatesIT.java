@@ -66,6 +66,8 @@ class ResidentTemplatesIT extends TownStories {
         TicketNumber inChat = confirmed(auntLi.reports("6号楼2单元电梯按钮坏了"));
         clock.goOn(FOUR_WEEKS);
         String other = pageOf(cardOf("still-fixed"));
+        // The question for a remark lapses by a job. Four real weeks leave it time, but the test's clock does not.
+        await().until(() -> program.rows("select 1 from conversation_wait").isEmpty());
         auntLi.says(words);
 
         assertThat(sinceTheQuestion(inChat)).isNotEmpty().isEqualTo(effect);

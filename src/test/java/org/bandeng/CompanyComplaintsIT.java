@@ -114,7 +114,7 @@ class CompanyComplaintsIT extends CompanyStories {
 
     @Test
     void aComplaintThatStaffCallABillGoesToTheCompany() throws Exception {
-        Ticket complaint = reports(livingAt(HOME), "物业费我已经交过了怎么又发催缴单");
+        Ticket complaint = reports(livingAt(HOME), "我要投诉，物业费我已经交过了怎么又发催缴单");
 
         posts(complaint, "/bill", Map.of());
 

@@ -15,6 +15,7 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.nlu.MatterKind;
 
 /**
  * Keeps an accusation of the property company whole, and off the tickets that the company reads. It holds whichever model has read the
@@ -101,17 +102,23 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
                 && (fault.hasAddress() || !all.complains() || bare);
     }
 
-    /** 他还收了我两条烟, just after a complaint, names no matter of its own. */
+    /** 他还收了我两条烟, just after a complaint or a personal matter, names no matter of its own. */
     private Optional<Command> continuedComplaint(Script guessed) {
         return situation.reported().stream()
                 .filter(ticket -> ticket.isOpen() && ticket.isOwn() && ticket.isInTalk())
                 .findFirst()
-                .filter(ticket -> ticket.script().equals(SCRIPT) && !mayBeWithCompany(ticket) && guessed.asksForPlace())
+                .filter(ticket -> ticket.script().equals(SCRIPT)
+                        || said.read(ticket.words()).kind().isPrivate())
+                .filter(ticket -> !mayBeWithCompany(ticket) && guessed.asksForPlace())
                 .filter(any -> !said.statesFault()
                         && !said.hasAddress()
                         && !said.namesThing(guessed)
                         && !said.announcesMatter()
-                        && said.sureCategory().isEmpty())
+                        && !said.accusesNeighbour("other")
+                        // To the model, whatever 他 does sounds like a neighbour.
+                        && said.sureCategory()
+                                .filter(sure -> !sure.name().equals("neighbour-dispute"))
+                                .isEmpty())
                 .map(ticket -> FollowUpCommand.Comment.plain(ticket, said.words()));
     }
 
@@ -128,11 +135,13 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
                                         GeneralCommand.MessageToStaff.class));
     }
 
-    private boolean mayBeWithCompany(KnownTicket ticket) {
+    boolean mayBeWithCompany(KnownTicket ticket) {
         Clause report = said.read(ticket.words());
         return ticket.script().equals(SCRIPT)
-                ? report.has(Cue.WRONG_FEE) && !report.has(Cue.COMPLAINT)
-                : turn.isConcrete(ticket);
+                ? (report.has(Cue.WRONG_FEE) || report.kind() == MatterKind.BILL)
+                        && !report.has(Cue.COMPLAINT)
+                        && !report.kind().isPrivate()
+                : turn.isConcrete(ticket) && (!ticket.isEnquiry(situation.scripts()) || report.isPropertyBusiness());
     }
 
     /** Anger about the job itself belongs on its ticket, unless the writer turns to the community. A wish alone accuses nobody. */

@@ -18,6 +18,7 @@ import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
+import org.bandeng.nlu.MatterKind;
 
 /**
  * Keeps the words that answer a survey as its remark. They tell of repairs and faults, so a model easily reads them as a report. If they
@@ -55,7 +56,7 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
         if (remark == null || (!turn.startsReport() && remark.isNote())) {
             return decision;
         }
-        if (turn.startsReport() && isClearReport()) {
+        if (turn.startsReport() && (isClearReport() || said.kind() == MatterKind.ACCUSATION)) {
             // The question for a score would keep the report waiting.
             return decision.flatMap(command -> Stream.of(
                     command instanceof FollowUpCommand.Fixed fixed

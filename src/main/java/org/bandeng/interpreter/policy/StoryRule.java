@@ -50,7 +50,9 @@ record StoryRule(Turn turn, Situation situation, Clause said, Decision decision)
                 || (decision instanceof Decision.Execute && decision.all(command -> command.is(PERSONAL)));
         return Optional.of(about.ticket())
                 .filter(ticket -> !otherMatter && ticket.isOwn() && ticket.status() == KnownTicket.Status.DISPATCHED)
-                .filter(ticket -> decision.named().allMatch(ticket::equals));
+                .filter(ticket -> decision.named().allMatch(ticket::equals))
+                .filter(ticket -> !said.kind().isPrivate()
+                        || !turn.as(AccusationRule::new).mayBeWithCompany(ticket));
     }
 
     /** Returns whether a command brings its part of the message to a report, a ticket or a feature. */
@@ -93,6 +95,9 @@ record StoryRule(Turn turn, Situation situation, Clause said, Decision decision)
                 .flatMap(situation.scripts()::named)
                 .filter(script -> !script.answersQuestions() && (script.isConcrete() || grievance))
                 .filter(script -> !said.isShort() || said.statesFault() || said.namesThing(script))
+                // The company would read the ticket in its new category.
+                .filter(script -> !said.kind().isPrivate()
+                        && !said.read(ticket.words()).kind().isPrivate())
                 .map(script -> new CorrectionCommand.ReplaceCategory(ticket, script.name(), script.title()));
     }
 

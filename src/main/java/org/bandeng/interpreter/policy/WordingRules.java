@@ -89,6 +89,7 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                         start, script -> script.opensTicket() && !script.answersQuestions() && !said.namesThing(script))
                 || said.announcesMatter()
                 || said.has(Cue.THANKS)
+                || said.kind().isPrivate()
                 || (said.statesFault() && said.sureCategory().isPresent())) {
             return decision;
         }
@@ -129,6 +130,8 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
             return decision;
         }
         return said.problem()
+                // The company would read all words of the ticket.
+                .filter(any -> !asked.kind().isPrivate() && !said.kind().isPrivate())
                 .filter(problem -> problem.isConcrete() && (said.statesFault() || said.isSureReport()))
                 .map(Clause.Problem::script)
                 .filter(script -> saysNothing

@@ -1,0 +1,118 @@
+package org.bandeng.interpreter.policy;
+
+import java.util.stream.Stream;
+import org.bandeng.dialog.Input;
+import org.bandeng.dialog.Script;
+import org.bandeng.interpreter.KnownTicket;
+import org.bandeng.interpreter.OpenQuestion;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
+import org.bandeng.interpreter.command.Command;
+import org.bandeng.interpreter.command.DialogCommand;
+import org.bandeng.interpreter.command.FollowUpCommand;
+import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.nlu.DeadlineProtest;
+import org.bandeng.nlu.MatterKind;
+
+/**
+ * Opens a ticket with the community for an accusation or a personal matter that would be added to something that the company reads.
+ * Words that raise, reopen, move or rate a repair still do so, because a delay harms the writer more.
+ */
+record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision decision) {
+
+    Decision apply() {
+        return PrivateMatterRule.scriptFor(said)
+                .filter(any -> (addsToDraft() || addsToTicket() || isRemark()) && !isNeededForRepair())
+                .map(this::apart)
+                .orElse(decision);
+    }
+
+    /** The repairer is still urged, but without the words. */
+    private Decision apart(String script) {
+        // After 停车的事, the words are the report itself.
+        boolean replaces = addsToDraft() && situation.isAsking(OpenQuestion.OfDialog::vague);
+        Stream<Command> urges = decision.each(FollowUpCommand.Urge.class)
+                .map(urge -> new FollowUpCommand.Urge(urge.ticket(), Input.Words.of("")));
+        Command report = new DialogCommand.Start(said.words().forScript(script), replaces);
+        return new Decision.Execute(Stream.concat(urges, Stream.of(report)).toList());
+    }
+
+    private boolean isNeededForRepair() {
+        boolean cannotWait = (said.statesFault() && said.today().isPresent()) || said.protest() != DeadlineProtest.NONE;
+        return cannotWait || (said.kind() == MatterKind.PERSONAL && explainsRepair());
+    }
+
+    /** An illness may be why a fault matters, the reason for a hurry, or a part of an answer. */
+    private boolean explainsRepair() {
+        Clause last = said.parts().get(said.parts().size() - 1);
+        boolean hurries = decision.has(FollowUpCommand.Urge.class)
+                || (last.has(Cue.HURRY) && !last.isQuestion() && !last.kind().isPrivate());
+        boolean answers = turn.subject() instanceof Subject.OfTicket about
+                ? about.ticket().lastWord() == KnownTicket.LastWord.ASSIGNEES
+                : said.hasAddress();
+        return said.statesFault() || hurries || answers;
+    }
+
+    private boolean addsToDraft() {
+        return situation.isTakingReport()
+                && situation.askingScript().filter(this::mayReachCompany).isPresent()
+                && decision instanceof Decision.Execute
+                && decision.any(PrivateAdditionRule::joinsDraft)
+                && decision.all(command -> joinsDraft(command)
+                        || command.is(
+                                GeneralCommand.PassOn.class,
+                                GeneralCommand.Ask.class,
+                                GeneralCommand.AnswerQuestions.class));
+    }
+
+    private boolean mayReachCompany(Script script) {
+        return script.isConcrete() && said.isKeptFrom(script.name());
+    }
+
+    private static boolean joinsDraft(Command command) {
+        return command.is(DialogCommand.Answer.class, DialogCommand.AddDetail.class, GeneralCommand.Complain.class)
+                || (command instanceof GeneralCommand.AnswerQuestions asked && asked.withReport());
+    }
+
+    /** The company reads the remark on a rating. Having been asked, many tell only then what its repairer has done. */
+    private boolean isRemark() {
+        return said.kind() == MatterKind.ACCUSATION
+                && situation.isAskedBy("survey")
+                && situation.isAsking(OpenQuestion.OfDialog::isForText)
+                && situation.reported().stream()
+                        .filter(KnownTicket::rated)
+                        .limit(1)
+                        .anyMatch(this::mayBeWithCompany)
+                && decision.all(command ->
+                        command.addsWords() || command.is(DialogCommand.Answer.class, GeneralCommand.Complain.class));
+    }
+
+    private boolean addsToTicket() {
+        Decision meant = decision.meant();
+        return tickets(meant).anyMatch(this::mayBeWithCompany)
+                && meant.all(command -> command.addsWords()
+                        || command.is(
+                                FollowUpCommand.Comment.class,
+                                FollowUpCommand.Urge.class,
+                                FollowUpCommand.AskAbout.class,
+                                GeneralCommand.Ask.class,
+                                GeneralCommand.AnswerQuestions.class,
+                                GeneralCommand.PassOn.class,
+                                GeneralCommand.Unclear.class,
+                                GeneralCommand.MessageToStaff.class));
+    }
+
+    private boolean mayBeWithCompany(KnownTicket ticket) {
+        return turn.as(AccusationRule::new).mayBeWithCompany(ticket);
+    }
+
+    /** A question that has no answer is added to the ticket that it follows. */
+    private Stream<KnownTicket> tickets(Decision meant) {
+        return Stream.concat(
+                meant.named(),
+                meant.each(GeneralCommand.AnswerQuestions.class).flatMap(asked -> situation.reported().stream()
+                        .filter(ticket -> ticket.number().equals(asked.ticket()))));
+    }
+}

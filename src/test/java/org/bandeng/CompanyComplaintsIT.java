@@ -60,6 +60,7 @@ class CompanyComplaintsIT extends CompanyStories {
             3号楼2单元楼道灯坏了 / 唉，我失业大半年了，房贷也还不上 | 失业
             3号楼2单元楼道灯坏了 / 再打听个事，前夫一年没给抚养费了，我该找哪里 | 抚养费
             我老伴得了癌症，家里没收入了 / 我家厨房灯坏了 | 癌症
+            怀孕两个多月，男朋友把我拉黑了，爸妈还不知道 | 拉黑
             3号楼2单元楼道灯坏了 / 另外想私下问问，老公喝了酒会动手，以前有过几次，妇联电话是多少 | 动手
             """)
     void theCompanyNeverReadsTheWords(String messages, String secret) throws Exception {

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Excerpt;
 
 /**
@@ -44,7 +45,7 @@ public enum MatterKind {
             Set.of("illegal-building", "other", "policy-question", "praise", "property-mgmt");
 
     /** Below one half, because the community can pass a repair on, but nobody can take a push back. */
-    private static final double TO_KEEP_PRIVATE = 0.3;
+    private static final double TO_KEEP_PRIVATE = 0.25;
 
     private static final double LIKELY = 0.5;
 
@@ -56,6 +57,14 @@ public enum MatterKind {
     /** Returns the kind of a text. English is always a job, because the examples are Chinese. */
     public static MatterKind of(String text, TextAnalyses analyses) {
         String words = Excerpt.start(text, MAX_LENGTH);
+        MatterKind whole = classify(words, analyses);
+        List<String> sentences = Clauses.sentences(words);
+        // A letter's background can drown what its title says.
+        boolean accuses = whole == JOB && sentences.size() > 1 && classify(sentences.get(0), analyses) == ACCUSATION;
+        return accuses ? ACCUSATION : whole;
+    }
+
+    private static MatterKind classify(String words, TextAnalyses analyses) {
         if (analyses.isEnglish()
                 || PlainText.isForeign(words)
                 || analyses.withoutAddress(words).length() < SHORTEST) {

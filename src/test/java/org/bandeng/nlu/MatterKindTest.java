@@ -14,6 +14,8 @@ class MatterKindTest {
             隔壁说我占了他的地方，天天骂人 | JOB
             我妈坐轮椅，电梯坏了下不了楼 | JOB
             低保怎么申请 | JOB
+            小区电梯经常故障。业主多次向物业反映，至今没有解决，请有关部门督促整改。 | JOB
+            举报开发商违规销售人防车位 | JOB
             经理 | JOB
             the guard took my money | JOB
             物业费我已经交过了怎么又发催缴单 | BILL

@@ -52,7 +52,7 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
         boolean answers = turn.subject() instanceof Subject.OfTicket about
                 ? about.ticket().lastWord() == KnownTicket.LastWord.ASSIGNEES
                 : said.hasAddress();
-        return said.statesFault() || hurries || answers;
+        return PrivateMatterRule.tellsOfRepair(said) || hurries || answers;
     }
 
     private boolean addsToDraft() {

@@ -31,6 +31,12 @@ record PrivateMatterRule(Turn turn, Situation situation, Clause said, Decision d
                 .filter(name -> words.situation().scripts().named(name).isPresent());
     }
 
+    /** 男朋友把我拉黑了 has a word for a fault, but nothing that anybody could repair. */
+    static boolean tellsOfRepair(Clause words) {
+        return words.statesFault()
+                && words.possibleCategories().anyMatch(script -> script.isConcrete() && words.namesThing(script));
+    }
+
     /** The company would get a question about its business, and anger that has the category of a repair. */
     private Command asReport(Command command) {
         boolean forCompany = command instanceof GeneralCommand.Complain anger
@@ -62,7 +68,7 @@ record PrivateMatterRule(Turn turn, Situation situation, Clause said, Decision d
                 .filter(each -> situation.isScript(each.script(), Script::isConcrete))
                 .filter(each -> !said.read(each).kind().isPrivate())
                 .toList();
-        if (personal && repairs.isEmpty() && all.statesFault()) {
+        if (personal && repairs.isEmpty() && tellsOfRepair(all)) {
             // The fault cannot be told apart from the trouble, and a frail person must not wait longer than others.
             return start;
         }
@@ -88,12 +94,12 @@ record PrivateMatterRule(Turn turn, Situation situation, Clause said, Decision d
         return start.requests().stream().flatMap(request -> {
             Clause words = start.requests().size() > 1 ? said.read(request) : all;
             return !words.kind().isPrivate()
-                    ? Stream.of(request)
+                    ? Stream.of(request).filter(any -> words.hasAddress() || tellsOfRepair(words))
                     : words.parts().stream()
                             .filter(part -> (part.statesFault() || part.hasAddress())
                                     && !part.kind().isPrivate())
                             .reduce(Clause::and)
-                            .filter(Clause::statesFault)
+                            .filter(PrivateMatterRule::tellsOfRepair)
                             .map(fault -> request.withText(fault.text()))
                             .stream();
         });

@@ -217,9 +217,11 @@ public class WebReports {
     /** As in the chat, staff's corrections stand, and a personal matter holds up no repair. */
     private static Script forCommunityIfPrivate(Script guessed, String words, DialogRelease release) {
         MatterKind kind = MatterKind.of(words, new TextAnalyses());
+        boolean namesThing = guessed.hasKeywordIn(words)
+                || !guessed.head().subjects().namedIn(words).isEmpty();
         boolean stays = !kind.overrules(guessed.name())
                 || release.understanding().taughtCategory(words).isPresent()
-                || (kind == MatterKind.PERSONAL && AnswerPatterns.describesProblem(words));
+                || (kind == MatterKind.PERSONAL && AnswerPatterns.describesProblem(words) && namesThing);
         return kind.script()
                 .filter(any -> !stays)
                 .flatMap(release.scripts()::named)

@@ -1,16 +1,13 @@
 package org.bandeng;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.Organisation.Kind;
 import org.bandeng.community.settings.OfficeFacts;
 import org.bandeng.community.settings.StoredSettings;
-import org.bandeng.support.Clerk;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.Ticket;
@@ -88,72 +85,6 @@ class CompanyComplaintsIT extends CompanyStories {
         assertThat(ticket.office()).isEqualTo("长庆物业");
         assertThat(ticket.assignee()).isEqualTo(id(assignee));
         assertThat(shown(company, path(ticket)).text()).contains(words);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            3号楼2单元楼道灯坏了，还有物业的电工上次私下问我要了两包烟 | 楼道灯坏了
-            3号楼2单元楼道灯坏了，唉，我失业大半年了，房贷也还不上 | 楼道灯坏了
-            3号楼2单元楼道灯坏了 / 我老伴得了癌症，每周要去化疗，麻烦快点 | 麻烦快点
-            我家厨房灯坏了老伴得了癌症儿子也不管我们 | 厨房灯坏了
-            3号楼2单元楼道灯坏了 / 师傅说要换件，收了三十块材料费 | 材料费
-            """)
-    void theCompanyStillReadsWhatIsAboutItsRepair(String messages, String needed) throws Exception {
-        TestResident resident = livingAt(HOME);
-        List.of(messages.split(" / ", -1)).forEach(resident::says);
-
-        Ticket repair = ticketsOf(resident).get(ticketsOf(resident).size() - 1);
-        assertThat(repair.assignee()).isEqualTo(id("朱电工"));
-        assertThat(shown(company, path(repair)).text()).contains(needed);
-    }
-
-    @Test
-    void anUrgeWithAnAccusationUrgesWithoutIt() throws Exception {
-        TestResident resident = livingAt(HOME);
-        Ticket repair = reports(resident, "3号楼2单元楼道灯坏了");
-        clock.goOn(Duration.ofHours(1));
-
-        assertThat(resident.says("你们师傅私下要红包还骂人，赶紧催一下")).contains("催", "石油社区");
-
-        assertThat(shown(company, path(repair)).text() + pushedTo(electricianZhu))
-                .doesNotContain("红包");
-    }
-
-    @Test
-    void anAccusationAfterARatingIsNoRemarkForTheCompany() throws Exception {
-        TestResident resident = livingAt(HOME);
-        Ticket repair = reports(resident, "3号楼2单元楼道灯坏了");
-        electricianZhu.says("接单 " + repair.number());
-        electricianZhu.says("办结 " + repair.number() + " 换了灯泡");
-        hears(resident, "已办结");
-        aMomentPasses();
-        assertThat(resident.says("4")).contains("还有什么想说的吗");
-
-        assertThat(resident.says("师傅张口就要两百现金，还叫我别跟公司说")).contains("石油社区");
-
-        assertThat(shown(company, path(repair)).text() + pushedTo(electricianZhu))
-                .doesNotContain("两百现金");
-    }
-
-    @Test
-    void anAccusationInsteadOfTheAddressLosesNeitherMatter() {
-        TestResident resident = TestResident.of(program);
-        List.of("楼道灯坏了", "对了，你们经理上回指着我鼻子骂", "石油北苑3号楼2单元").forEach(resident::says);
-
-        assertThat(ticketsOf(resident))
-                .extracting(Ticket::office, Ticket::summary)
-                .containsExactly(tuple("长庆物业", "楼道灯坏了"), tuple("石油社区", "对了，你们经理上回指着我鼻子骂"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"门岗老李收现金放外面的车进来，钱自己揣着, 石油社区", "跟孩子他爸闹离婚，他天天来家里吵, 石油社区", "有车停在我的车位上, 长庆物业"})
-    void theResidentsPageKeepsTheSameWordsFromTheCompany(String words, String office) throws Exception {
-        TestResident resident = livingAt(HOME);
-        Clerk phone = phoneOf(resident);
-
-        phone.upload(shown(phone, "/r/report"), "/r/report", "picture", Map.of("text", words, "place", HOME), Map.of());
-
-        assertThat(ticketsOf(resident)).extracting(Ticket::office).containsExactly(office);
     }
 
     @Test

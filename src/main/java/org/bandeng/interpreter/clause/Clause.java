@@ -31,11 +31,9 @@ import org.bandeng.interpreter.learned.Labeller;
 import org.bandeng.interpreter.learned.TurnSituation;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.DeadlineProtest;
-import org.bandeng.nlu.MatterKind;
 import org.bandeng.nlu.TodayList;
 import org.bandeng.nlu.danger.ClauseTimes;
 import org.bandeng.nlu.danger.DangerSigns;
-import org.bandeng.nlu.question.EverydayQuestions;
 
 /**
  * A clause, or a run of clauses, with what the readers find in it. A turn has one record for each wording, and reads its place and
@@ -390,24 +388,6 @@ public record Clause(
 
     public DeadlineProtest protest() {
         return DeadlineProtest.in(text, message.analyses());
-    }
-
-    /** Words whose category staff have corrected are what staff say. */
-    public MatterKind kind() {
-        return once(
-                "kind",
-                () -> isTaught()
-                        ? MatterKind.JOB
-                        : MatterKind.of(message.reader().mask(text), message.analyses()));
-    }
-
-    /** Returns whether it is too private for a ticket of this category. */
-    public boolean isKeptFrom(String category) {
-        return kind().overrules(category);
-    }
-
-    public boolean isPropertyBusiness() {
-        return EverydayQuestions.isPropertyBusiness(text);
     }
 
     public boolean hasFaqEntry() {

@@ -11,6 +11,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.Grievance;
+import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -107,8 +108,7 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
         return situation.reported().stream()
                 .filter(ticket -> ticket.isOpen() && ticket.isOwn() && ticket.isInTalk())
                 .findFirst()
-                .filter(ticket -> ticket.script().equals(SCRIPT)
-                        || said.read(ticket.words()).kind().isPrivate())
+                .filter(ticket -> ticket.script().equals(SCRIPT) || Secrecy.isPrivate(said.read(ticket.words())))
                 .filter(ticket -> !mayBeWithCompany(ticket) && guessed.asksForPlace())
                 .filter(any -> !said.statesFault()
                         && !said.hasAddress()
@@ -138,10 +138,11 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
     boolean mayBeWithCompany(KnownTicket ticket) {
         Clause report = said.read(ticket.words());
         return ticket.script().equals(SCRIPT)
-                ? (report.has(Cue.WRONG_FEE) || report.kind() == MatterKind.BILL)
+                ? (report.has(Cue.WRONG_FEE) || Secrecy.kindOf(report) == MatterKind.BILL)
                         && !report.has(Cue.COMPLAINT)
-                        && !report.kind().isPrivate()
-                : turn.isConcrete(ticket) && (!ticket.isEnquiry(situation.scripts()) || report.isPropertyBusiness());
+                        && !Secrecy.isPrivate(report)
+                : turn.isConcrete(ticket)
+                        && (!ticket.isEnquiry(situation.scripts()) || Secrecy.isCompanyBusiness(report));
     }
 
     /** Anger about the job itself belongs on its ticket, unless the writer turns to the community. A wish alone accuses nobody. */

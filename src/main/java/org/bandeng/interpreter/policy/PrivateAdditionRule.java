@@ -9,6 +9,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
+import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
@@ -18,41 +19,71 @@ import org.bandeng.nlu.MatterKind;
 
 /**
  * Opens a ticket with the community for an accusation or a personal matter that would be added to something that the company reads.
- * Words that raise, reopen, move or rate a repair still do so, because a delay harms the writer more.
+ * The repair is still urged, reopened or rated, but without those words. Words that raise or move it stay on it.
  */
 record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
     Decision apply() {
-        return PrivateMatterRule.scriptFor(said)
+        return Secrecy.scriptFor(said)
                 .filter(any -> (addsToDraft() || addsToTicket() || isRemark()) && !isNeededForRepair())
                 .map(this::apart)
+                .orElseGet(this::withFailedRepair);
+    }
+
+    /** 没修好，师傅还收了我的钱 is a complaint, and the repair has failed too. */
+    private Decision withFailedRepair() {
+        boolean failed = Secrecy.isPrivate(said)
+                && decision instanceof Decision.Execute
+                && decision.all(turn::startsReport)
+                && said.first().isListed("not-fixed");
+        return situation.reported().stream()
+                .filter(ticket -> failed && ticket.awaitsVerdict())
+                .findFirst()
+                .map(ticket -> decision.withFirst(
+                        new FollowUpCommand.NotFixed(ticket, true, said.first().words())))
                 .orElse(decision);
     }
 
-    /** The repairer is still urged, but without the words. */
     private Decision apart(String script) {
         // After 停车的事, the words are the report itself.
         boolean replaces = addsToDraft() && situation.isAsking(OpenQuestion.OfDialog::vague);
-        Stream<Command> urges = decision.each(FollowUpCommand.Urge.class)
-                .map(urge -> new FollowUpCommand.Urge(urge.ticket(), Input.Words.of("")));
+        Stream<Command> steps = decision.commands().stream().flatMap(this::withoutPrivateWords);
         Command report = new DialogCommand.Start(said.words().forScript(script), replaces);
-        return new Decision.Execute(Stream.concat(urges, Stream.of(report)).toList());
+        return new Decision.Execute(Stream.concat(steps, Stream.of(report)).toList());
+    }
+
+    private Stream<Command> withoutPrivateWords(Command command) {
+        Input.Words none = Input.Words.of("");
+        if (command instanceof FollowUpCommand.Rate rate) {
+            return Stream.of(new FollowUpCommand.Rate(rate.ticket(), rate.score(), rate.stated(), "", none));
+        }
+        boolean stated = said.first().isListed("not-fixed");
+        // 修是修好了，但是… objects to the repairer and not to the repair.
+        if (command instanceof FollowUpCommand.NotFixed doubt
+                && (stated || !said.first().has(Cue.REPAIRED))) {
+            boolean plain = said.parts().size() > 1 && !Secrecy.isPrivate(said.first());
+            return Stream.of(new FollowUpCommand.NotFixed(
+                    doubt.ticket(), doubt.sure() || stated, plain ? said.first().words() : none));
+        }
+        return command instanceof FollowUpCommand.Urge urge
+                ? Stream.of(new FollowUpCommand.Urge(urge.ticket(), none))
+                : Stream.empty();
     }
 
     private boolean isNeededForRepair() {
         boolean cannotWait = (said.statesFault() && said.today().isPresent()) || said.protest() != DeadlineProtest.NONE;
-        return cannotWait || (said.kind() == MatterKind.PERSONAL && explainsRepair());
+        return cannotWait || (Secrecy.kindOf(said) == MatterKind.PERSONAL && explainsRepair());
     }
 
     /** An illness may be why a fault matters, the reason for a hurry, or a part of an answer. */
     private boolean explainsRepair() {
         Clause last = said.parts().get(said.parts().size() - 1);
         boolean hurries = decision.has(FollowUpCommand.Urge.class)
-                || (last.has(Cue.HURRY) && !last.isQuestion() && !last.kind().isPrivate());
+                || (last.has(Cue.HURRY) && !last.isQuestion() && !Secrecy.isPrivate(last));
         boolean answers = turn.subject() instanceof Subject.OfTicket about
                 ? about.ticket().lastWord() == KnownTicket.LastWord.ASSIGNEES
                 : said.hasAddress();
-        return PrivateMatterRule.tellsOfRepair(said) || hurries || answers;
+        return Secrecy.tellsOfRepair(said) || hurries || answers;
     }
 
     private boolean addsToDraft() {
@@ -68,7 +99,7 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
     }
 
     private boolean mayReachCompany(Script script) {
-        return script.isConcrete() && said.isKeptFrom(script.name());
+        return script.isConcrete() && Secrecy.isKeptFrom(said, script.name());
     }
 
     private static boolean joinsDraft(Command command) {
@@ -78,8 +109,7 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
 
     /** The company reads the remark on a rating. Having been asked, many tell only then what its repairer has done. */
     private boolean isRemark() {
-        return said.kind() == MatterKind.ACCUSATION
-                && situation.isAskedBy("survey")
+        return situation.isAskedBy("survey")
                 && situation.isAsking(OpenQuestion.OfDialog::isForText)
                 && situation.reported().stream()
                         .filter(KnownTicket::rated)
@@ -97,6 +127,8 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
                                 FollowUpCommand.Comment.class,
                                 FollowUpCommand.Urge.class,
                                 FollowUpCommand.AskAbout.class,
+                                FollowUpCommand.Rate.class,
+                                FollowUpCommand.NotFixed.class,
                                 GeneralCommand.Ask.class,
                                 GeneralCommand.AnswerQuestions.class,
                                 GeneralCommand.PassOn.class,

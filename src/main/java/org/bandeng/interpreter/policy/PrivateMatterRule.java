@@ -7,6 +7,8 @@ import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
+import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
@@ -24,51 +26,44 @@ record PrivateMatterRule(Turn turn, Situation situation, Clause said, Decision d
                 : asReport(command));
     }
 
-    /** Returns the script for private words; empty for others, or if the office has deleted it. */
-    static Optional<String> scriptFor(Clause words) {
-        return words.kind()
-                .script()
-                .filter(name -> words.situation().scripts().named(name).isPresent());
-    }
-
-    /** 男朋友把我拉黑了 has a word for a fault, but nothing that anybody could repair. */
-    static boolean tellsOfRepair(Clause words) {
-        return words.statesFault()
-                && words.possibleCategories().anyMatch(script -> script.isConcrete() && words.namesThing(script));
-    }
-
     /** The company would get a question about its business, and anger that has the category of a repair. */
     private Command asReport(Command command) {
         boolean forCompany = command instanceof GeneralCommand.Complain anger
-                ? situation.isScript(anger.words().script(), Script::isConcrete)
-                        && said.isKeptFrom(anger.words().script())
-                : command instanceof GeneralCommand.Ask && said.kind() == MatterKind.ACCUSATION;
+                ? isMoreThanAnger(anger.words().script())
+                : command instanceof GeneralCommand.Ask && Secrecy.kindOf(said) == MatterKind.ACCUSATION;
         return Optional.of(said)
                 .filter(any -> forCompany
                         && !turn.startsReport()
                         && !situation.sender().staff())
-                .flatMap(PrivateMatterRule::scriptFor)
+                .flatMap(Secrecy::scriptFor)
                 .<Command>map(script -> new DialogCommand.Start(said.words().forScript(script), false))
                 .orElse(command);
+    }
+
+    /** After 我要举报物业收黑钱, the question what has happened would take a repair for its answer. */
+    private boolean isMoreThanAnger(String script) {
+        return script.isEmpty()
+                ? Secrecy.kindOf(said) == MatterKind.ACCUSATION && said.has(Cue.COMPLAINT) && !turn.isAsked()
+                : situation.isScript(script, Script::isConcrete) && Secrecy.isKeptFrom(said, script);
     }
 
     private DialogCommand.Start forCommunity(DialogCommand.Start start) {
         // A report that came in pieces has more words than the message.
         Clause all = said.read(start.request()).contains(said.text()) ? said.read(start.request()) : said;
-        return scriptFor(all)
-                .filter(any -> start.requests().stream().anyMatch(each -> all.isKeptFrom(each.script())))
+        return Secrecy.scriptFor(all)
+                .filter(any -> start.requests().stream().anyMatch(each -> Secrecy.isKeptFrom(all, each.script())))
                 .map(script -> withRepairs(start, all, script))
                 .orElse(start);
     }
 
     /** The community's ticket has all words. A repair need not wait for it, if its own words give nothing away. */
     private DialogCommand.Start withRepairs(DialogCommand.Start start, Clause all, String script) {
-        boolean personal = all.kind() == MatterKind.PERSONAL;
+        boolean personal = Secrecy.kindOf(all) == MatterKind.PERSONAL;
         List<Input.Words> repairs = (personal ? besidePersonalMatter(start, all) : besideAccusation(start, all))
                 .filter(each -> situation.isScript(each.script(), Script::isConcrete))
-                .filter(each -> !said.read(each).kind().isPrivate())
+                .filter(each -> !Secrecy.isPrivate(said.read(each)))
                 .toList();
-        if (personal && repairs.isEmpty() && tellsOfRepair(all)) {
+        if (personal && repairs.isEmpty() && Secrecy.tellsOfRepair(all)) {
             // The fault cannot be told apart from the trouble, and a frail person must not wait longer than others.
             return start;
         }
@@ -93,13 +88,12 @@ record PrivateMatterRule(Turn turn, Situation situation, Clause said, Decision d
     private Stream<Input.Words> besidePersonalMatter(DialogCommand.Start start, Clause all) {
         return start.requests().stream().flatMap(request -> {
             Clause words = start.requests().size() > 1 ? said.read(request) : all;
-            return !words.kind().isPrivate()
-                    ? Stream.of(request).filter(any -> words.hasAddress() || tellsOfRepair(words))
+            return !Secrecy.isPrivate(words)
+                    ? Stream.of(request).filter(any -> words.hasAddress() || Secrecy.tellsOfRepair(words))
                     : words.parts().stream()
-                            .filter(part -> (part.statesFault() || part.hasAddress())
-                                    && !part.kind().isPrivate())
+                            .filter(part -> (part.statesFault() || part.hasAddress()) && !Secrecy.isPrivate(part))
                             .reduce(Clause::and)
-                            .filter(PrivateMatterRule::tellsOfRepair)
+                            .filter(Secrecy::tellsOfRepair)
                             .map(fault -> request.withText(fault.text()))
                             .stream();
         });

@@ -70,6 +70,7 @@ public enum Rule implements Coded {
             turn -> turn.withDecision(turn.as(UnsureWords::new).apply())),
     COMMENT_KIND(
             Scope.GUESS, turn -> turn.withDecision(turn.as(CommentKindRule::new).apply())),
+    PRIVATE_FOLLOW_UP(Scope.MATTER, PrivateFollowUpRule::new, PrivateFollowUpRule::apply),
     ACCUSATION_APART(Scope.GUESSED_MATTER, turn -> turn.as(AccusationRule::new).keptApart()),
 
     MOVE_AWAY(Scope.GUESS, turn -> turn.as(MoveAwayRule::new).apply()),

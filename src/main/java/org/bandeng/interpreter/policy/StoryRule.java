@@ -7,6 +7,7 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.CorrectionCommand;
@@ -51,7 +52,7 @@ record StoryRule(Turn turn, Situation situation, Clause said, Decision decision)
         return Optional.of(about.ticket())
                 .filter(ticket -> !otherMatter && ticket.isOwn() && ticket.status() == KnownTicket.Status.DISPATCHED)
                 .filter(ticket -> decision.named().allMatch(ticket::equals))
-                .filter(ticket -> !said.kind().isPrivate()
+                .filter(ticket -> !Secrecy.isPrivate(said)
                         || !turn.as(AccusationRule::new).mayBeWithCompany(ticket));
     }
 
@@ -96,8 +97,7 @@ record StoryRule(Turn turn, Situation situation, Clause said, Decision decision)
                 .filter(script -> !script.answersQuestions() && (script.isConcrete() || grievance))
                 .filter(script -> !said.isShort() || said.statesFault() || said.namesThing(script))
                 // The company would read the ticket in its new category.
-                .filter(script -> !said.kind().isPrivate()
-                        && !said.read(ticket.words()).kind().isPrivate())
+                .filter(script -> !Secrecy.isPrivate(said) && !Secrecy.isPrivate(said.read(ticket.words())))
                 .map(script -> new CorrectionCommand.ReplaceCategory(ticket, script.name(), script.title()));
     }
 

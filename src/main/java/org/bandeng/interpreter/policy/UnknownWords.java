@@ -7,6 +7,7 @@ import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.BarePlace;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.QuestionReader;
+import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
@@ -126,7 +127,7 @@ record UnknownWords(Turn turn, Situation situation, Clause said, Decision decisi
                         script -> script.equals(turn.reports().catchAll().orElse(null)))
                 && !isLikely(Thresholds.MAYBE_REPORT)
                 && !said.isTaught()
-                && said.kind() != MatterKind.PERSONAL;
+                && Secrecy.kindOf(said) != MatterKind.PERSONAL;
     }
 
     /** 我想反映个问题 and a bare address announce a report, and need no more than "go ahead". */

@@ -103,9 +103,10 @@ class RepairsBesideComplaintsIT extends CompanyStories {
         Ticket repair = reports(resident, "我家灯坏了");
         Ticket complaint = reports(resident, "我要举报物业王主管收装修队的钱");
 
-        List.of("师傅几点能到", "就是上个月的事，4号楼好几家都看见了", "催一下", "三点以后来吧", "千万别让他知道是我说的").forEach(resident::says);
+        List.of("师傅几点能到", "就是上个月的事，4号楼好几家都看见了", "催一下", "王主管那事快点查", "三点以后来吧", "千万别让他知道是我说的")
+                .forEach(resident::says);
 
-        assertThat(shown(company, path(repair)).text()).contains("催一下", "三点以后").doesNotContain("都看见了", "别让他知道");
+        assertThat(shown(company, path(repair)).text()).contains("催一下", "三点以后").doesNotContain("王主管", "都看见了", "别让他知道");
         assertThat(ticket(complaint.number()).summary()).contains("都看见了", "别让他知道");
     }
 

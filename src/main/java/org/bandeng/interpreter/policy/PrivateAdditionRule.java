@@ -57,22 +57,32 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
         if (command instanceof FollowUpCommand.Rate rate) {
             return Stream.of(new FollowUpCommand.Rate(rate.ticket(), rate.score(), rate.stated(), "", none));
         }
-        boolean stated = said.first().isListed("not-fixed");
-        // 修是修好了，但是… objects to the repairer and not to the repair.
-        if (command instanceof FollowUpCommand.NotFixed doubt
-                && (stated || !said.first().has(Cue.REPAIRED))) {
+        if (command instanceof FollowUpCommand.NotFixed doubt && !admitsRepair()) {
             boolean plain = said.parts().size() > 1 && !Secrecy.isPrivate(said.first());
+            boolean sure = doubt.sure() || said.parts().stream().anyMatch(part -> part.isListed("not-fixed"));
             return Stream.of(new FollowUpCommand.NotFixed(
-                    doubt.ticket(), doubt.sure() || stated, plain ? said.first().words() : none));
+                    doubt.ticket(), sure, plain ? said.first().words() : none));
         }
         return command instanceof FollowUpCommand.Urge urge
                 ? Stream.of(new FollowUpCommand.Urge(urge.ticket(), none))
                 : Stream.empty();
     }
 
+    /** 修是修好了，但是… objects to the repairer and not to the repair, unless a fault follows. */
+    private boolean admitsRepair() {
+        return said.first().has(Cue.REPAIRED)
+                && said.parts().stream()
+                        .noneMatch(part -> part.isListed("not-fixed")
+                                || (part.has(Cue.PERSISTS) && !Secrecy.isPrivate(part))
+                                || part.statesFault());
+    }
+
     private boolean isNeededForRepair() {
         boolean cannotWait = (said.statesFault() && said.today().isPresent()) || said.protest() != DeadlineProtest.NONE;
-        return cannotWait || (Secrecy.kindOf(said) == MatterKind.PERSONAL && explainsRepair());
+        // Without the question which ticket is meant, none would be rated or reopened.
+        boolean undecided = decision instanceof Decision.Clarify
+                && decision.meant().has(FollowUpCommand.Rate.class, FollowUpCommand.NotFixed.class);
+        return cannotWait || undecided || (Secrecy.kindOf(said) == MatterKind.PERSONAL && explainsRepair());
     }
 
     /** An illness may be why a fault matters, the reason for a hurry, or a part of an answer. */

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Excerpt;
 
 /**
@@ -57,14 +56,6 @@ public enum MatterKind {
     /** Returns the kind of a text. English is always a job, because the examples are Chinese. */
     public static MatterKind of(String text, TextAnalyses analyses) {
         String words = Excerpt.start(text, MAX_LENGTH);
-        MatterKind whole = classify(words, analyses);
-        List<String> sentences = Clauses.sentences(words);
-        // A letter's background can drown what its title says.
-        boolean accuses = whole == JOB && sentences.size() > 1 && classify(sentences.get(0), analyses) == ACCUSATION;
-        return accuses ? ACCUSATION : whole;
-    }
-
-    private static MatterKind classify(String words, TextAnalyses analyses) {
         if (analyses.isEnglish()
                 || PlainText.isForeign(words)
                 || analyses.withoutAddress(words).length() < SHORTEST) {

@@ -18,7 +18,15 @@ public final class Secrecy {
                         Secrecy.class,
                         () -> words.isTaught()
                                 ? MatterKind.JOB
-                                : MatterKind.of(message.reader().mask(words.text()), message.analyses()));
+                                : MatterKind.of(message.reader().mask(withoutThreats(words)), message.analyses()));
+    }
+
+    /** 再不管物业费就别想要了 is a part of the report, and accuses nobody. */
+    private static String withoutThreats(Clause words) {
+        return words.parts().stream()
+                .filter(part -> part.beginsWith(Cue.OTHERWISE))
+                .map(Clause::text)
+                .reduce(words.text(), (rest, threat) -> rest.replace(threat, ""));
     }
 
     public static boolean isPrivate(Clause words) {

@@ -48,6 +48,10 @@ record PrivateMatterRule(Turn turn, Situation situation, Clause said, Decision d
     }
 
     private DialogCommand.Start forCommunity(DialogCommand.Start start) {
+        // The complaint has its own ticket already, and the next rule decides which repairs may stay beside it.
+        if (start.requests().size() > 1 && start.script().equals("property-mgmt")) {
+            return start;
+        }
         // A report that came in pieces has more words than the message.
         Clause all = said.read(start.request()).contains(said.text()) ? said.read(start.request()) : said;
         // A grumble was asked about, and the answer is a plain fault: 物业光会收钱, then 我车位被占了.

@@ -25,8 +25,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.community.Trade;
-import org.bandeng.nlu.MatterKind;
-import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.question.EverydayQuestions;
 import org.bandeng.ticket.Level;
 import org.jspecify.annotations.Nullable;
@@ -149,10 +147,7 @@ public record RequestKind(String id, @Nullable Predicate<String> words, Level le
 
     /** Returns whether words about the company dispute a bill and nothing else. */
     static boolean isOnlyBill(String summary) {
-        MatterKind learned = MatterKind.of(summary, new TextAnalyses());
-        RequestKind named = of(COMPANY_CATEGORY, summary);
-        return (named.isWrongBill() || (learned == MatterKind.BILL && !named.isAboutStaff()))
-                && !learned.isPrivate()
+        return of(COMPANY_CATEGORY, summary).isWrongBill()
                 && !BEYOND_A_BILL.matcher(summary).find();
     }
 

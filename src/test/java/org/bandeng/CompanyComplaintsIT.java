@@ -47,6 +47,18 @@ class CompanyComplaintsIT extends CompanyStories {
             实名举报物业项目负责人，绿化外包给他小舅子，树没种几棵，钱照样结 | 小舅子
             投诉！！保洁把我放门口的纸箱连里面的东西一块拿去卖了，找她还死不承认 | 纸箱
             我老伴得了癌症，家里没收入了 | 癌症
+            家里没人，物业的人拿备用钥匙自己开门进来转了一圈 | 备用钥匙
+            装修押金三千块，验收完都一年了还扣着不退，每回去都换个理由打发我 | 打发
+            3号楼2单元502厨房下水堵了 / 刚才来的师傅张口就要两百现金，还叫我别跟公司说 | 两百现金
+            3号楼2单元楼道灯坏了 / 刚才来的师傅张口就要两百现金 / 他还在我家抽烟 | 抽烟
+            3号楼2单元楼道灯坏了，还有物业的电工上次私下问我要了两包烟 | 两包烟
+            停车的事 / 门岗老李收现金放外面的车进来，钱自己揣着 | 揣着
+            3号楼2单元楼道灯坏了，唉，我失业大半年了，房贷也还不上 | 失业
+            3号楼2单元楼道灯坏了 / 唉，我失业大半年了，房贷也还不上 | 失业
+            3号楼2单元楼道灯坏了 / 再打听个事，前夫一年没给抚养费了，我该找哪里 | 抚养费
+            我老伴得了癌症，家里没收入了 / 我家厨房灯坏了 | 癌症
+            怀孕两个多月，男朋友把我拉黑了，爸妈还不知道 | 拉黑
+            3号楼2单元楼道灯坏了 / 另外想私下问问，老公喝了酒会动手，以前有过几次，妇联电话是多少 | 动手
             """)
     void theCompanyNeverReadsTheWords(String messages, String secret) throws Exception {
         TestResident resident = livingAt(HOME);
@@ -66,7 +78,7 @@ class CompanyComplaintsIT extends CompanyStories {
     }
 
     @ParameterizedTest
-    @CsvSource({"物业费多扣了我一个月, 韩经理", "物业门口的路灯坏了，不用留我名字, 朱电工"})
+    @CsvSource({"物业费多扣了我一个月, 韩经理", "物业费我已经交过了怎么又发催缴单, 韩经理", "物业门口的路灯坏了，不用留我名字, 朱电工", "保安让我在这里报修，2号楼1单元旁边的路灯一闪一闪的, 朱电工"})
     void aWrongBillOrARepairGoesToTheCompany(String words, String assignee) throws Exception {
         Ticket ticket = reports(livingAt(HOME), words);
 
@@ -114,7 +126,7 @@ class CompanyComplaintsIT extends CompanyStories {
 
     @Test
     void aComplaintThatStaffCallABillGoesToTheCompany() throws Exception {
-        Ticket complaint = reports(livingAt(HOME), "物业费我已经交过了怎么又发催缴单");
+        Ticket complaint = reports(livingAt(HOME), "我要投诉，物业费我已经交过了怎么又发催缴单");
 
         posts(complaint, "/bill", Map.of());
 

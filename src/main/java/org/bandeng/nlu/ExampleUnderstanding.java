@@ -360,6 +360,7 @@ public final class ExampleUnderstanding implements Understanding {
         EmergencyDetector.shipped();
         DeadlineProtest.in("", new TextAnalyses());
         AlarmDenial.isIn("", new TextAnalyses());
+        MatterKind.of("楼道灯坏了", new TextAnalyses());
         Triage.of("?", new TextAnalyses());
     }
 }

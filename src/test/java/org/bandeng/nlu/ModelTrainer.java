@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -60,8 +61,13 @@ final class ModelTrainer {
 
     private static final List<String> PLEA_ENDINGS = List.of("", "", "吧", "啊", "呀");
 
-    /** Besides one model for each {@link TrainingData}, there are two for danger, three for its time and three for triage. */
-    private static final int FURTHER_MODELS = 8;
+    /** Besides one model for each {@link TrainingData}, there are two for danger, three for its time, three for triage and one for the {@link MatterKind}. */
+    private static final int FURTHER_MODELS = 9;
+
+    /** The kinds of matter learn from one in so many ordinary examples and turns. All of them would drown the accusations. */
+    private static final int JOB_SAMPLE = 4;
+
+    private static final int TURN_SAMPLE = 16;
 
     private final ModelCache cache;
     private final List<TrainingData> inputs = TrainingData.all();
@@ -104,6 +110,7 @@ final class ModelTrainer {
             models.put(EnglishClassifier.key(examples), train(EnglishClassifier.hashed(examples), false));
         }
         models.putAll(trainTriage());
+        models.put(TrainedModels.key(MatterKind.MODEL), trainMatterKinds());
         models.putAll(times.join());
         models.put(TrainedModels.key(EmergencyDetector.DANGER), danger.join());
         return models;
@@ -121,6 +128,26 @@ final class ModelTrainer {
 
     private synchronized void showProgress() {
         System.out.printf("Model %d of %d is ready%n", ++ready, inputs.size() + english.size() + FURTHER_MODELS);
+    }
+
+    /** Adds ordinary messages as jobs, unless they have a label. Those that a first model doubted have one. */
+    private CharacterModel trainMatterKinds() {
+        Map<String, List<String>> all = new HashMap<>(MatterKind.examples());
+        Set<String> labelled = new HashSet<>();
+        all.values().forEach(labelled::addAll);
+        Stream<String> reports = TrainingData.categories().entrySet().stream()
+                .filter(script -> !script.getKey().equals("property-mgmt"))
+                .flatMap(script -> script.getValue().stream())
+                .filter(words -> words.hashCode() % JOB_SAMPLE == 0);
+        Stream<String> turns = LabelledTurn.shipped().stream()
+                .map(LabelledTurn::message)
+                .filter(words -> words.hashCode() % TURN_SAMPLE == 0);
+        List<String> jobs = Stream.concat(reports, turns)
+                .distinct()
+                .filter(words -> !labelled.contains(words))
+                .toList();
+        all.merge(MatterKind.JOB.label(), jobs, ModelTrainer::concat);
+        return train(all, false);
     }
 
     /**

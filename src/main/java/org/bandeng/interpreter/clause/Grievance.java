@@ -55,13 +55,12 @@ public record Grievance(Clause words, Script company) {
             return new Grievance(words.first(), company).complainsOfCompany()
                     || (beginsWithAccused(guessed) && wishesSecrecy());
         }
-        if (complainsOfCompany() || complainsOfStaff() || takesStaffForNeighbour(guessed)) {
+        if (complainsOfCompany() || complainsOfStaff()) {
             return true;
         }
         // In 楼上太吵，物业不管，我要举报, the accused is a neighbour.
         boolean ofNeighbour = !beginsWithAccused(guessed) && words.accusesNeighbour(guessed.name());
-        return !ofNeighbour
-                && (reportsSomebody() || isAboutConduct(guessed) || (mayAccuseInSecret(guessed) && wishesSecrecy()));
+        return !ofNeighbour && (reportsSomebody() || (mayAccuseInSecret(guessed) && wishesSecrecy()));
     }
 
     private boolean complainsOfStaff() {
@@ -69,13 +68,6 @@ public record Grievance(Clause words, Script company) {
                 && words.affirmed().parts().stream()
                         .anyMatch(part -> (part.has(Cue.COMPLAINT) || namesCommunity())
                                 && (part.has(Cue.COMPANY_STAFF) || part.has(Cue.REPAIRER)));
-    }
-
-    /** To the model, a quarrel with a steward sounds like one with a neighbour. */
-    private boolean takesStaffForNeighbour(Script guessed) {
-        return guessed.name().equals("neighbour-dispute")
-                && words.has(Cue.COMPANY_STAFF)
-                && !words.accusesNeighbour("other");
     }
 
     private boolean mayAccuseInSecret(Script guessed) {
@@ -99,15 +91,5 @@ public record Grievance(Clause words, Script company) {
     private boolean beginsWithAccused(Script guessed) {
         Grievance first = new Grievance(words.first(), company);
         return first.namesCompanyOrStaff() && (!words.first().statesFault() || first.disputesFee(guessed.name()));
-    }
-
-    /** 保安收钱放车进来 tells what somebody does, and nothing is broken. 物业经理： is only a salutation. */
-    private boolean isAboutConduct(Script guessed) {
-        return guessed.asksForPlace()
-                && words.first().has(Cue.COMPANY_STAFF)
-                && words.first().length() > WITHOUT_OBJECT
-                && !words.statesFault()
-                && words.parts().stream()
-                        .anyMatch(part -> part.possibleCategories().anyMatch(company::equals));
     }
 }

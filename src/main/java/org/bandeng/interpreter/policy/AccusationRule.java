@@ -11,10 +11,12 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.Grievance;
+import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.nlu.MatterKind;
 
 /**
  * Keeps an accusation of the property company whole, and off the tickets that the company reads. It holds whichever model has read the
@@ -101,17 +103,22 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
                 && (fault.hasAddress() || !all.complains() || bare);
     }
 
-    /** 他还收了我两条烟, just after a complaint, names no matter of its own. */
+    /** 他还收了我两条烟, just after a complaint or a personal matter, names no matter of its own. */
     private Optional<Command> continuedComplaint(Script guessed) {
         return situation.reported().stream()
                 .filter(ticket -> ticket.isOpen() && ticket.isOwn() && ticket.isInTalk())
                 .findFirst()
-                .filter(ticket -> ticket.script().equals(SCRIPT) && !mayBeWithCompany(ticket) && guessed.asksForPlace())
+                .filter(ticket -> ticket.script().equals(SCRIPT) || Secrecy.isPrivate(said.read(ticket.words())))
+                .filter(ticket -> !mayBeWithCompany(ticket) && guessed.asksForPlace())
                 .filter(any -> !said.statesFault()
                         && !said.hasAddress()
                         && !said.namesThing(guessed)
                         && !said.announcesMatter()
-                        && said.sureCategory().isEmpty())
+                        && !said.accusesNeighbour("other")
+                        // To the model, whatever 他 does sounds like a neighbour.
+                        && said.sureCategory()
+                                .filter(sure -> !sure.name().equals("neighbour-dispute"))
+                                .isEmpty())
                 .map(ticket -> FollowUpCommand.Comment.plain(ticket, said.words()));
     }
 
@@ -128,11 +135,14 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
                                         GeneralCommand.MessageToStaff.class));
     }
 
-    private boolean mayBeWithCompany(KnownTicket ticket) {
+    boolean mayBeWithCompany(KnownTicket ticket) {
         Clause report = said.read(ticket.words());
         return ticket.script().equals(SCRIPT)
-                ? report.has(Cue.WRONG_FEE) && !report.has(Cue.COMPLAINT)
-                : turn.isConcrete(ticket);
+                ? (report.has(Cue.WRONG_FEE) || Secrecy.kindOf(report) == MatterKind.BILL)
+                        && !report.has(Cue.COMPLAINT)
+                        && !Secrecy.isPrivate(report)
+                : turn.isConcrete(ticket)
+                        && (!ticket.isEnquiry(situation.scripts()) || Secrecy.isCompanyBusiness(report));
     }
 
     /** Anger about the job itself belongs on its ticket, unless the writer turns to the community. A wish alone accuses nobody. */

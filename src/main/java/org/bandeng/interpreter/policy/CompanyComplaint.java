@@ -45,14 +45,24 @@ record CompanyComplaint(Turn turn, Situation situation, Clause said, Decision de
             return Optional.empty();
         }
         Input.Words complaint = request.withText(all.text()).forScript(SCRIPT);
-        List<Input.Words> requests = (readAsComplaint ? Optional.of(all.first()) : withoutComplaint(all, company))
-                .flatMap(
-                        fault -> Problems.concreteIn(fault).stream().findFirst().map(problem -> request.withText(
-                                        fault.text())
-                                .forScript(readAsComplaint ? problem.script().name() : start.script())))
+        List<Input.Words> requests = (readAsComplaint
+                        ? leadingFault(request, all)
+                        : withoutComplaint(all, company)
+                                .filter(fault -> !Problems.concreteIn(fault).isEmpty())
+                                .map(fault -> request.withText(fault.text()).forScript(start.script())))
                 .map(fault -> List.of(complaint.forToday(false), fault))
                 .orElse(List.of(complaint));
         return Optional.of(DialogCommand.Start.of(requests, start.replaces()));
+    }
+
+    /** Returns the first clause of a request as a repair, if it has a fault and an address of its own. */
+    Optional<Input.Words> leadingFault(Input.Words request, Clause all) {
+        return Optional.of(all.first())
+                .filter(any -> beginsWithFault(all))
+                .flatMap(
+                        fault -> Problems.concreteIn(fault).stream().findFirst().map(problem -> request.withText(
+                                        fault.text())
+                                .forScript(problem.script().name())));
     }
 
     /** The repair must not wait for the community because a complaint follows it. A language model's category stays. */

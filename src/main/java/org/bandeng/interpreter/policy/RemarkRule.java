@@ -11,6 +11,7 @@ import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.Problems;
+import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.clause.Verdict;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -55,7 +56,7 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
         if (remark == null || (!turn.startsReport() && remark.isNote())) {
             return decision;
         }
-        if (turn.startsReport() && isClearReport()) {
+        if (turn.startsReport() && (isClearReport() || Secrecy.isPrivate(said))) {
             // The question for a score would keep the report waiting.
             return decision.flatMap(command -> Stream.of(
                     command instanceof FollowUpCommand.Fixed fixed

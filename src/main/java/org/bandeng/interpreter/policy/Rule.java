@@ -35,6 +35,7 @@ public enum Rule implements Coded {
     POLITE_WORDS(Scope.LEARNED_MATTER, ToneRules::new, ToneRules::politeness),
     ALL_TICKETS(Scope.MATTER, SeveralTickets::new, SeveralTickets::forAll),
     ANGER(Scope.GUESSED_MATTER, ToneRules::new, ToneRules::anger),
+    PRIVATE_MATTER(Scope.GUESSED_MATTER, PrivateMatterRule::new, PrivateMatterRule::apply),
     ACCUSATION(Scope.GUESSED_MATTER, AccusationRule::new, AccusationRule::keptWhole),
     ERASURE(Scope.WORDS, WordingRules::new, WordingRules::erasure),
     UNKNOWN_JOB(Scope.GUESS, WordingRules::new, WordingRules::unknownJob),
@@ -46,6 +47,7 @@ public enum Rule implements Coded {
     SHARPENED_ENQUIRY(Scope.LEARNED, WordingRules::new, WordingRules::sharpenedEnquiry),
     SUBJECT(Scope.GUESS, turn -> turn.as(SubjectRule::new).apply()),
     ANSWER_TO_ASSIGNEE(Scope.ALL, AssigneesAnswer::new, AssigneesAnswer::apply),
+    PRIVATE_ADDITION(Scope.GUESSED_MATTER, PrivateAdditionRule::new, PrivateAdditionRule::apply),
     OPENING_WORDS(Scope.LEARNED, WordingRules::new, WordingRules::opening),
     DANGER_QUESTION(Scope.WORDS, turn -> deciding(turn, new DangerRules(turn).question())),
     REOPENING(Scope.ALL, ConfirmationRules::new, ConfirmationRules::reopening),
@@ -68,7 +70,9 @@ public enum Rule implements Coded {
             turn -> turn.withDecision(turn.as(UnsureWords::new).apply())),
     COMMENT_KIND(
             Scope.GUESS, turn -> turn.withDecision(turn.as(CommentKindRule::new).apply())),
+    PRIVATE_FOLLOW_UP(Scope.MATTER, PrivateFollowUpRule::new, PrivateFollowUpRule::apply),
     ACCUSATION_APART(Scope.GUESSED_MATTER, turn -> turn.as(AccusationRule::new).keptApart()),
+
     MOVE_AWAY(Scope.GUESS, turn -> turn.as(MoveAwayRule::new).apply()),
     REMARK(Scope.WORDS, RemarkRule::new, RemarkRule::apply),
     DECLINED_SURVEY(Scope.ALL, DeclinedSurvey::new, DeclinedSurvey::apply),

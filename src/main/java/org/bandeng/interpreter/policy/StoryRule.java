@@ -7,6 +7,7 @@ import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.CorrectionCommand;
@@ -50,7 +51,9 @@ record StoryRule(Turn turn, Situation situation, Clause said, Decision decision)
                 || (decision instanceof Decision.Execute && decision.all(command -> command.is(PERSONAL)));
         return Optional.of(about.ticket())
                 .filter(ticket -> !otherMatter && ticket.isOwn() && ticket.status() == KnownTicket.Status.DISPATCHED)
-                .filter(ticket -> decision.named().allMatch(ticket::equals));
+                .filter(ticket -> decision.named().allMatch(ticket::equals))
+                .filter(ticket -> !Secrecy.isPrivate(said)
+                        || !turn.as(AccusationRule::new).mayBeWithCompany(ticket));
     }
 
     /** Returns whether a command brings its part of the message to a report, a ticket or a feature. */
@@ -93,6 +96,8 @@ record StoryRule(Turn turn, Situation situation, Clause said, Decision decision)
                 .flatMap(situation.scripts()::named)
                 .filter(script -> !script.answersQuestions() && (script.isConcrete() || grievance))
                 .filter(script -> !said.isShort() || said.statesFault() || said.namesThing(script))
+                // The company would read the ticket in its new category.
+                .filter(script -> !Secrecy.isPrivate(said) && !Secrecy.isPrivate(said.read(ticket.words())))
                 .map(script -> new CorrectionCommand.ReplaceCategory(ticket, script.name(), script.title()));
     }
 

@@ -7,12 +7,14 @@ import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.BarePlace;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.QuestionReader;
+import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 import org.bandeng.interpreter.command.Verb;
+import org.bandeng.nlu.MatterKind;
 
 /** Brings words that fit nothing to a person. They may be a cry for help that no model has recognized. */
 record UnknownWords(Turn turn, Situation situation, Clause said, Decision decision) {
@@ -124,7 +126,8 @@ record UnknownWords(Turn turn, Situation situation, Clause said, Decision decisi
                         command,
                         script -> script.equals(turn.reports().catchAll().orElse(null)))
                 && !isLikely(Thresholds.MAYBE_REPORT)
-                && !said.isTaught();
+                && !said.isTaught()
+                && Secrecy.kindOf(said) != MatterKind.PERSONAL;
     }
 
     /** 我想反映个问题 and a bare address announce a report, and need no more than "go ahead". */

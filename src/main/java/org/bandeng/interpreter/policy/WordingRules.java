@@ -13,6 +13,7 @@ import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.JobNumber;
 import org.bandeng.interpreter.clause.QuestionReader;
+import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.CorrectionCommand;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -89,6 +90,7 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                         start, script -> script.opensTicket() && !script.answersQuestions() && !said.namesThing(script))
                 || said.announcesMatter()
                 || said.has(Cue.THANKS)
+                || Secrecy.isPrivate(said)
                 || (said.statesFault() && said.sureCategory().isPresent())) {
             return decision;
         }
@@ -129,6 +131,8 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
             return decision;
         }
         return said.problem()
+                // The company would read all words of the ticket.
+                .filter(any -> Stream.of(asked, said).noneMatch(Secrecy::isPrivate))
                 .filter(problem -> problem.isConcrete() && (said.statesFault() || said.isSureReport()))
                 .map(Clause.Problem::script)
                 .filter(script -> saysNothing

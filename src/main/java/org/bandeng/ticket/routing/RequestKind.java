@@ -25,6 +25,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.community.Trade;
+import org.bandeng.nlu.MatterKind;
+import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.question.EverydayQuestions;
 import org.bandeng.ticket.Level;
 import org.jspecify.annotations.Nullable;
@@ -147,7 +149,10 @@ public record RequestKind(String id, @Nullable Predicate<String> words, Level le
 
     /** Returns whether words about the company dispute a bill and nothing else. */
     static boolean isOnlyBill(String summary) {
-        return of(COMPANY_CATEGORY, summary).isWrongBill()
+        MatterKind learned = MatterKind.of(summary, new TextAnalyses());
+        RequestKind named = of(COMPANY_CATEGORY, summary);
+        return (named.isWrongBill() || (learned == MatterKind.BILL && !named.isAboutStaff()))
+                && !learned.isPrivate()
                 && !BEYOND_A_BILL.matcher(summary).find();
     }
 

@@ -7,6 +7,9 @@ import org.bandeng.nlu.question.EverydayQuestions;
 
 /** Reads whether words must be kept from the property company. */
 public final class Secrecy {
+    /** So many letters hold 我要去社区投诉物业, but not what somebody has done. */
+    private static final int BARE_THREAT = 10;
+
     private Secrecy() {}
 
     /** Words whose category staff have corrected are what staff say. */
@@ -23,10 +26,17 @@ public final class Secrecy {
 
     /** 再不管物业费就别想要了 is a part of the report, and accuses nobody. */
     private static String withoutThreats(Clause words) {
-        return words.parts().stream()
-                .filter(part -> part.beginsWith(Cue.OTHERWISE))
-                .map(Clause::text)
-                .reduce(words.text(), (rest, threat) -> rest.replace(threat, ""));
+        String rest = words.text();
+        boolean afterCondition = false;
+        for (Clause part : words.parts()) {
+            boolean condition = part.beginsWith(Cue.OTHERWISE);
+            // A comma may stand inside the threat: 再不修，我要投诉物业.
+            if (condition || (afterCondition && part.has(Cue.COMPLAINT) && part.length() <= BARE_THREAT)) {
+                rest = rest.replace(part.text(), "");
+            }
+            afterCondition = condition;
+        }
+        return rest;
     }
 
     public static boolean isPrivate(Clause words) {

@@ -13,12 +13,11 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.community.ScopeRepository;
-import org.bandeng.community.StaffMember;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.history.DangerQuestions;
 import org.bandeng.data.DueJob;
 import org.bandeng.interpreter.Confirmation;
+import org.bandeng.nlu.MatterKind;
+import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NoticeTemplates;
@@ -32,27 +31,27 @@ import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/**
- * Sends the words behind an unanswered question about danger to the person on duty, once. Only those get them who could read them in
- * an emergency's ticket, so viewers and staff of other areas never do.
- */
+/** Sends the words behind an unanswered question about danger to the person on duty, once. */
 @Component
 @RequiredArgsConstructor
 @Slf4j
 class DangerQuestionJob {
 
-    private static final String NOTICE = "work-danger-unanswered";
+    static final String NOTICE = "work-danger-unanswered";
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
 
     /** Keeps the push within WeChat's limit for one message. */
     private static final int MAX_LENGTH = 400;
 
+    /** One message can open several tickets. */
+    private static final int RECENT_TICKETS = 3;
+
     private final DangerQuestions questions;
+    private final TicketRepository tickets;
     private final ResidentRepository residents;
     private final Reassignments reassignments;
-    private final StaffRepository staff;
-    private final ScopeRepository scopes;
+    private final DangerAudience audience;
     private final NotificationService notifications;
     private final PublishedDialogs dialogs;
     private final TransactionalOperator transaction;
@@ -74,14 +73,35 @@ class DangerQuestionJob {
                 .find(question.residentId())
                 .flatMap(resident -> questions.claim(question).flatMap(words -> {
                     Notice notice = notice(question, resident, words, policy.directory());
-                    return recipients(resident, placeOf(words, resident, policy.directory()), policy)
-                            .concatMap(member -> notifications.sendToStaff(
-                                    member.id(),
-                                    notice.with(
-                                            StaffMessages.RECIPIENT, member.id().value())))
+                    PlaceId place = placeOf(words, resident, policy.directory());
+                    return kindOf(words, resident, policy)
+                            .flatMapMany(kind -> audience.of(resident, place, kind, policy))
+                            .concatMap(reader -> send(notice, reader))
                             .then();
                 }))
                 .as(transaction::transactional));
+    }
+
+    private Mono<Void> send(Notice notice, DangerAudience.Reader reader) {
+        Notice shown = reader.readsWords()
+                ? notice
+                : notice.with("text", notifications.text(Notice.of("danger-words-private")));
+        return notifications
+                .sendToStaff(
+                        reader.id(),
+                        shown.with(StaffMessages.RECIPIENT, reader.id().value()))
+                .then();
+    }
+
+    /** Words that have opened a complaint about the company are an accusation, whatever the model makes of them. */
+    private Mono<MatterKind> kindOf(String words, Resident writer, AssignmentPolicy policy) {
+        return tickets.reportedBy(writer.id(), RECENT_TICKETS)
+                .collectList()
+                .map(recent -> recent.stream()
+                                .anyMatch(ticket -> ticket.aboutCompany() && words.contains(ticket.words()))
+                        ? MatterKind.ACCUSATION
+                        : MatterKind.of(
+                                dialogs.release().understanding().mask(words, policy.directory()), new TextAnalyses()));
     }
 
     private Notice notice(DangerQuestions.Overdue question, Resident resident, String words, PlaceDirectory directory) {
@@ -129,33 +149,5 @@ class DangerQuestionJob {
                         Optional.ofNullable(writer.home())
                                 .flatMap(directory::place)
                                 .orElse(null));
-    }
-
-    /** Without a place, only somebody who can write to the resident in the inbox can help. */
-    private Flux<StaffMember> recipients(Resident sender, @Nullable PlaceId place, AssignmentPolicy policy) {
-        return Mono.justOrEmpty(policy.byRule(new AssignmentPolicy.RoutingCriteria("emergency", place, true)))
-                .mapNotNull(decision -> decision.assignment().assignee())
-                .flatMap(staff::find)
-                .filter(member -> !sender.id().equals(member.weChat()))
-                .flux()
-                .concatMap(onDuty -> Mono.justOrEmpty(onDuty.recipient())
-                        .filter(any -> place != null || isHandler(onDuty))
-                        .filterWhen(recipient -> notifications.canSendNow(recipient, NOTICE))
-                        .flatMapMany(any -> Flux.just(onDuty))
-                        .switchIfEmpty(office(sender, place).startWith(onDuty)))
-                .switchIfEmpty(office(sender, place))
-                .distinct(StaffMember::id);
-    }
-
-    private Flux<StaffMember> office(Resident sender, @Nullable PlaceId place) {
-        return Flux.defer(staff::findOfficeStaffWithPushes)
-                .collectList()
-                .flatMapIterable(all -> all)
-                .filter(member -> isHandler(member) && !sender.id().equals(member.weChat()))
-                .filterWhen(member -> scopes.of(member.id()).map(scope -> scope.contains(place)));
-    }
-
-    private static boolean isHandler(StaffMember member) {
-        return member.role().isAtLeast(StaffMember.Role.HANDLER);
     }
 }

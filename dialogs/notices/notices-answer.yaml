@@ -56,6 +56,8 @@ go-ahead: 您好，您请讲。
 passed-on: 这句话我没看明白，已经记下，转给工作人员了，有需要他们会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。
 # 同一条回复里还要问有没有危险时，电话在那句里说。
 passed-on-brief: 您的话已经转给工作人员。
+# 居民说了家人生病之类的难处，登记以后加上这句。
+passed-on-personal: 也转给工作人员了。要是有人情况不好，别等我们，马上打 120。
 # 拿不准居民要办什么，话记到单上以后加上这句。
 passed-on-too: 也转给工作人员了。
 passed-on-english: "I did not understand that, so I have passed your message to our staff. They will reply here if needed. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police)."

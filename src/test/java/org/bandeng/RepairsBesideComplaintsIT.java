@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
@@ -24,6 +25,7 @@ class RepairsBesideComplaintsIT extends CompanyStories {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             3号楼2单元楼道灯坏了，还有物业的电工上次私下问我要了两包烟 | 楼道灯坏了
+            你好，3号楼2单元楼道灯坏了，电工上次私下要了两包烟 | 楼道灯坏了
             3号楼2单元楼道灯坏了，唉，我失业大半年了，房贷也还不上 | 楼道灯坏了
             3号楼2单元楼道灯坏了 / 我老伴得了癌症，每周要去化疗，麻烦快点 | 麻烦快点
             我家厨房灯坏了老伴得了癌症儿子也不管我们 | 厨房灯坏了
@@ -36,6 +38,36 @@ class RepairsBesideComplaintsIT extends CompanyStories {
         Ticket repair = ticketsOf(resident).get(ticketsOf(resident).size() - 1);
         assertThat(repair.assignee()).isEqualTo(id("朱电工"));
         assertThat(shown(company, path(repair)).text()).contains(needed);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            3号楼2单元，楼道灯坏了，电工上次私下要了两包烟 | 两包烟
+            3号楼2单元楼道灯坏了，我老伴得了癌症，我要投诉物业 | 癌症
+            我家停电了，上次维修工私下要了两百块红包 | 红包
+            3号楼2单元楼道灯坏了 / 师傅说要换个件，不然就得私下给他两百 | 两百
+            3号楼2单元楼道灯坏了 / 不用修了，你们师傅私下要红包，我自己找人 / 是 | 红包
+            4号楼1单元门口垃圾桶盖子坏了 / 收垃圾的师傅因为我没把纸壳给他，故意把脏水泼我家门口，还指着鼻子骂我 | 纸壳
+            4号楼2单元楼梯扶手松动 / 还想问下，我爱人瘫在床上三年了，我自己腰也坏了，护理补贴能申请不 | 护理补贴
+            """)
+    void theCompanyGetsTheRepairAndTheCommunityTheRest(String messages, String secret) throws Exception {
+        TestResident resident = livingAt(HOME);
+        List.of(messages.split(" / ", -1)).forEach(resident::says);
+
+        Map<String, Ticket> byOffice =
+                ticketsOf(resident).stream().collect(Collectors.toMap(Ticket::office, each -> each));
+        assertThat(byOffice).containsOnlyKeys("长庆物业", "石油社区");
+        assertThat(byOffice.get("石油社区").summary()).contains(secret);
+        assertThat(shown(company, path(byOffice.get("长庆物业"))).text() + pushedTo(electricianZhu))
+                .doesNotContain(secret);
+    }
+
+    @Test
+    void anIllnessAfterARepairGetsTheNumberToCall() {
+        TestResident resident = livingAt(HOME);
+        reports(resident, "3号楼2单元楼道灯坏了");
+
+        assertThat(resident.says("我老伴这几天不吃不喝，人没精神")).contains("120", "转给工作人员");
     }
 
     @Test
@@ -78,6 +110,8 @@ class RepairsBesideComplaintsIT extends CompanyStories {
             4分，不过我要举报物业经理贪污维修基金 | 贪污 | CLOSED
             1分，师傅私下跟我要了两百块钱，不给就不修 | 两百 | DISPATCHED
             没修好，师傅还私下收了我两百块钱，我要举报 | 两百 | DISPATCHED
+            灯还是不亮，师傅还私下收了我两百 | 两百 | DISPATCHED
+            又不行了，那个师傅还私下收了我两百块钱 / 是 | 两百 | DISPATCHED
             修是修好了，但是师傅偷拿了我家一条项链 | 项链 | RESOLVED
             """)
     void aSurveyIsAnsweredWithoutThePrivateWords(String messages, String secret, TicketStatus status) throws Exception {

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param triage that of the sender's own open emergency
  * @param staffOnly whether it is an alarm that only staff can lower
  * @param today whether it is a matter for today already
+ * @param withCompany whether a property company holds it or has held it, and so reads what is added
  */
 public record KnownTicket(
         String number,
@@ -53,6 +54,7 @@ public record KnownTicket(
         @With Triage triage,
         @With boolean staffOnly,
         @With boolean today,
+        boolean withCompany,
         @With LastWord lastWord) {
 
     /** Tickets that the sender heard of within this time of each other came from one message. */

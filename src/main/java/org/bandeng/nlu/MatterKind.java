@@ -48,6 +48,8 @@ public enum MatterKind {
 
     private static final double LIKELY = 0.5;
 
+    private static final double SURE = 0.9;
+
     /** A few letters can look like anything. */
     private static final int SHORTEST = 4;
 
@@ -55,6 +57,15 @@ public enum MatterKind {
 
     /** Returns the kind of a text. English is always a job, because the examples are Chinese. */
     public static MatterKind of(String text, TextAnalyses analyses) {
+        return of(text, analyses, TO_KEEP_PRIVATE);
+    }
+
+    /** Returns the kind of a piece of a message. Without its context, a piece is private only if the model is sure. */
+    public static MatterKind ofPiece(String text, TextAnalyses analyses) {
+        return of(text, analyses, SURE);
+    }
+
+    private static MatterKind of(String text, TextAnalyses analyses, double toKeepPrivate) {
         String words = Excerpt.start(text, MAX_LENGTH);
         if (analyses.isEnglish()
                 || PlainText.isForeign(words)
@@ -64,7 +75,7 @@ public enum MatterKind {
         Map<String, Double> likely = analyses.probabilities(Shipped.CHARACTERS, words);
         double accusation = ACCUSATION.probabilityIn(likely);
         double personal = PERSONAL.probabilityIn(likely);
-        if (accusation + personal > TO_KEEP_PRIVATE) {
+        if (accusation + personal > toKeepPrivate) {
             return accusation >= personal ? ACCUSATION : PERSONAL;
         }
         return BILL.probabilityIn(likely) > LIKELY ? BILL : JOB;

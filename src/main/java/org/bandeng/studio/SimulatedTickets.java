@@ -132,6 +132,7 @@ final class SimulatedTickets {
                 Triage.NONE,
                 false,
                 false,
+                false,
                 KnownTicket.LastWord.OURS);
         state = new State(ticket, known, now, false);
     }
@@ -232,6 +233,7 @@ final class SimulatedTickets {
                         : Triage.NONE,
                 false,
                 open.today(),
+                false,
                 KnownTicket.LastWord.THEIRS);
         Map<String, String> variables = Map.of(
                 "ticket.office",

@@ -10,33 +10,56 @@ public final class Secrecy {
     /** So many letters hold 我要去社区投诉物业, but not what somebody has done. */
     private static final int BARE_THREAT = 10;
 
+    /** So many letters hold 再不来修, but no demand. */
+    private static final int BARE_CONDITION = 6;
+
     private Secrecy() {}
 
     /** Words whose category staff have corrected are what staff say. */
     public static MatterKind kindOf(Clause words) {
-        Message message = words.message();
-        return message.analyses()
-                .once(
-                        words,
-                        Secrecy.class,
-                        () -> words.isTaught()
-                                ? MatterKind.JOB
-                                : MatterKind.of(message.reader().mask(withoutThreats(words)), message.analyses()));
+        return words.message()
+                .analyses()
+                .once(words, Secrecy.class, () -> words.isTaught() ? MatterKind.JOB : learnedKind(words));
     }
 
-    /** 再不管物业费就别想要了 is a part of the report, and accuses nobody. */
+    /** In a short message, a fault and its address can outweigh the accusation beside them, so the other clauses are also read alone. */
+    private static MatterKind learnedKind(Clause words) {
+        Message message = words.message();
+        String text = withoutThreats(words);
+        MatterKind whole = MatterKind.of(message.reader().mask(text), message.analyses());
+        if (whole.isPrivate() || words.parts().size() == 1 || new Sentences(words).isLetter()) {
+            return whole;
+        }
+        return words.parts().stream()
+                .filter(part -> text.contains(part.text()) && !part.statesFault() && !part.hasAddress())
+                // The word for a complaint may be denied, and has rules of its own.
+                .filter(part -> !part.has(Cue.COMPLAINT))
+                .map(part -> MatterKind.ofPiece(message.reader().mask(part.text()), message.analyses()))
+                .filter(MatterKind::isPrivate)
+                .findFirst()
+                .orElse(whole);
+    }
+
+    /** 再不管物业费就别想要了 is a part of the report, and accuses nobody. But 不然就得给他两百 is what the accused has said. */
     private static String withoutThreats(Clause words) {
         String rest = words.text();
         boolean afterCondition = false;
         for (Clause part : words.parts()) {
             boolean condition = part.beginsWith(Cue.OTHERWISE);
             // A comma may stand inside the threat: 再不修，我要投诉物业.
-            if (condition || (afterCondition && part.has(Cue.COMPLAINT) && part.length() <= BARE_THREAT)) {
+            if ((condition && threatensCompany(part))
+                    || (afterCondition && part.has(Cue.COMPLAINT) && part.length() <= BARE_THREAT)) {
                 rest = rest.replace(part.text(), "");
             }
             afterCondition = condition;
         }
         return rest;
+    }
+
+    private static boolean threatensCompany(Clause part) {
+        return part.has(Cue.COMPLAINT)
+                || part.situation().isScript("property-mgmt", part::namesThing)
+                || part.length() <= BARE_CONDITION;
     }
 
     public static boolean isPrivate(Clause words) {
@@ -60,9 +83,12 @@ public final class Secrecy {
         return EverydayQuestions.isPropertyBusiness(question.text());
     }
 
-    /** 男朋友把我拉黑了 has a word for a fault, but nothing that anybody could repair. */
+    /** 男朋友把我拉黑了 has a word for a fault, but nothing that anybody could repair. Nor has a quarrel or an enquiry. */
     public static boolean tellsOfRepair(Clause words) {
         return words.statesFault()
-                && words.possibleCategories().anyMatch(script -> script.isConcrete() && words.namesThing(script));
+                && words.possibleCategories()
+                        .filter(script ->
+                                !script.answersQuestions() && !script.name().equals("neighbour-dispute"))
+                        .anyMatch(script -> script.isConcrete() && words.namesThing(script));
     }
 }

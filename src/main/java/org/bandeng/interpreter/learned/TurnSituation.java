@@ -169,6 +169,7 @@ public record TurnSituation(
                         : Triage.NONE,
                 false,
                 false,
+                false,
                 ticket.survey() ? KnownTicket.LastWord.OURS : KnownTicket.LastWord.THEIRS);
     }
 

@@ -99,6 +99,7 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
         Grievance part = new Grievance(fault, all.company());
         boolean bare = fault.statesFault() && all.words().length() - fault.length() <= BARE;
         return !part.complainsOfCompany()
+                && !Secrecy.isPrivate(fault)
                 && !part.disputesFee(request.script())
                 && (fault.hasAddress() || !all.complains() || bare);
     }
@@ -135,7 +136,12 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
                                         GeneralCommand.MessageToStaff.class));
     }
 
+    /** A ticket that the company has not had yet may still get there, with its estate or by moving up from the building. */
     boolean mayBeWithCompany(KnownTicket ticket) {
+        return ticket.withCompany() || isCompanysKind(ticket);
+    }
+
+    private boolean isCompanysKind(KnownTicket ticket) {
         Clause report = said.read(ticket.words());
         return ticket.script().equals(SCRIPT)
                 ? (report.has(Cue.WRONG_FEE) || Secrecy.kindOf(report) == MatterKind.BILL)

@@ -2,6 +2,7 @@ package org.bandeng.interpreter.policy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.Situation;
@@ -9,6 +10,7 @@ import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.Grievance;
 import org.bandeng.interpreter.clause.Problems;
+import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.clause.Sentences;
 import org.bandeng.interpreter.command.DialogCommand;
 
@@ -19,6 +21,8 @@ import org.bandeng.interpreter.command.DialogCommand;
 record CompanyComplaint(Turn turn, Situation situation, Clause said, Decision decision) {
 
     private static final String SCRIPT = "property-mgmt";
+
+    private static final int OPENING_CLAUSES = 3;
 
     Decision apply() {
         return decision.map(command ->
@@ -39,7 +43,7 @@ record CompanyComplaint(Turn turn, Situation situation, Clause said, Decision de
         Clause all = requested.contains(said.text()) ? requested : said;
         boolean readAsComplaint = start.script().equals(SCRIPT);
         if (!(readAsComplaint
-                        ? beginsWithFault(all)
+                        ? openingFault(all).isPresent()
                         : turn.starts(start, Script::isConcrete) && new Grievance(all, company).complainsOfCompany())
                 || new Sentences(all).isLetter()) {
             return Optional.empty();
@@ -55,29 +59,32 @@ record CompanyComplaint(Turn turn, Situation situation, Clause said, Decision de
         return Optional.of(DialogCommand.Start.of(requests, start.replaces()));
     }
 
-    /** Returns the first clause of a request as a repair, if it has a fault and an address of its own. */
+    /** Returns the opening of a request as a repair, if its fault has an address of its own or cannot wait. */
     Optional<Input.Words> leadingFault(Input.Words request, Clause all) {
-        return Optional.of(all.first())
-                .filter(any -> beginsWithFault(all))
-                .flatMap(
-                        fault -> Problems.concreteIn(fault).stream().findFirst().map(problem -> request.withText(
-                                        fault.text())
-                                .forScript(problem.script().name())));
+        return openingFault(all).flatMap(fault -> Problems.concreteIn(fault).stream()
+                .findFirst()
+                .map(problem -> request.withText(fault.text())
+                        .forScript(problem.script().name())));
     }
 
     /** The repair must not wait for the community because a complaint follows it. A language model's category stays. */
-    private boolean beginsWithFault(Clause words) {
-        Clause first = words.first();
-        return !turn.isChosen()
-                && words.parts().size() > 1
-                && first.statesFault()
-                && first.hasAddress()
-                && !first.isPastOrSupposed();
+    private Optional<Clause> openingFault(Clause words) {
+        List<Clause> parts = words.parts();
+        // A greeting or the address may stand before the fault, with a comma.
+        return IntStream.range(1, Math.min(parts.size(), OPENING_CLAUSES + 1))
+                .mapToObj(count -> parts.subList(0, count))
+                .takeWhile(opening -> !turn.isChosen()
+                        && (opening.size() == 1 || opening.stream().noneMatch(Secrecy::isPrivate)))
+                .flatMap(opening -> opening.stream().reduce(Clause::and).stream())
+                .filter(Clause::statesFault)
+                .findFirst()
+                .filter(fault -> (fault.hasAddress() || fault.today().isPresent()) && !fault.isPastOrSupposed());
     }
 
     private static Optional<Clause> withoutComplaint(Clause words, Script company) {
         return words.parts().stream()
                 .filter(part -> !isOnlyAbout(company, part))
+                .filter(part -> part.statesFault() || part.hasAddress() || !Secrecy.isPrivate(part))
                 .reduce(Clause::and);
     }
 

@@ -1,8 +1,10 @@
 package org.bandeng.interpreter.policy;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
+import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.Situation;
@@ -24,10 +26,29 @@ import org.bandeng.nlu.MatterKind;
 record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
     Decision apply() {
+        if (decision instanceof Decision.Confirm confirm && endsCompanysTicket(confirm)) {
+            return Secrecy.scriptFor(said)
+                    .map(script -> beforeQuestion(script, confirm))
+                    .orElse(decision);
+        }
         return Secrecy.scriptFor(said)
-                .filter(any -> (addsToDraft() || addsToTicket() || isRemark()) && !isNeededForRepair())
+                .filter(script -> (addsToDraft() || addsToTicket(script) || isRemark()) && !isNeededForRepair())
                 .map(this::apart)
                 .orElseGet(this::withFailedRepair);
+    }
+
+    private boolean endsCompanysTicket(Decision.Confirm confirm) {
+        return confirm.asks(Confirmation.Kind.WITHDRAW, Confirmation.Kind.SOLVED)
+                && confirm.all(Command::addsWords)
+                && confirm.question().tickets().stream()
+                        .flatMap(number -> situation.ticket(number).stream())
+                        .anyMatch(this::mayBeWithCompany);
+    }
+
+    /** 不用修了，你们师傅要红包 still gets the question whether to withdraw, but the company does not learn why. */
+    private Decision beforeQuestion(String script, Decision.Confirm confirm) {
+        Command report = new DialogCommand.Start(said.words().forScript(script), false);
+        return new Decision.Confirm(List.of(report), confirm.question().withWords(""), confirm.again());
     }
 
     /** 没修好，师傅还收了我的钱 is a complaint, and the repair has failed too. */
@@ -47,14 +68,19 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
     private Decision apart(String script) {
         // After 停车的事, the words are the report itself.
         boolean replaces = addsToDraft() && situation.isAsking(OpenQuestion.OfDialog::vague);
-        Stream<Command> steps = decision.commands().stream().flatMap(this::withoutPrivateWords);
+        Decision steps = new Decision.Execute(
+                decision.commands().stream().flatMap(this::withoutPrivateWords).toList());
         Command report = new DialogCommand.Start(said.words().forScript(script), replaces);
-        return new Decision.Execute(Stream.concat(steps, Stream.of(report)).toList());
+        // A report that came last would end the question whether to reopen the repair.
+        return steps.each(FollowUpCommand.NotFixed.class).allMatch(FollowUpCommand.NotFixed::sure)
+                ? steps.withLast(report)
+                : steps.withFirst(report);
     }
 
     private Stream<Command> withoutPrivateWords(Command command) {
         Input.Words none = Input.Words.of("");
-        if (command instanceof FollowUpCommand.Rate rate) {
+        // The question for a missing score would hold the private ticket up.
+        if (command instanceof FollowUpCommand.Rate rate && rate.score() > 0) {
             return Stream.of(new FollowUpCommand.Rate(rate.ticket(), rate.score(), rate.stated(), "", none));
         }
         if (command instanceof FollowUpCommand.NotFixed doubt && !admitsRepair()) {
@@ -63,9 +89,19 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
             return Stream.of(new FollowUpCommand.NotFixed(
                     doubt.ticket(), sure, plain ? said.first().words() : none));
         }
+        if (command instanceof FollowUpCommand.Comment comment && isOwnDetail(said.read(comment.words()))) {
+            return Stream.of(comment);
+        }
         return command instanceof FollowUpCommand.Urge urge
                 ? Stream.of(new FollowUpCommand.Urge(urge.ticket(), none))
                 : Stream.empty();
+    }
+
+    /** A message may have been cut in two. Half of an accusation would show who has made it. */
+    private boolean isOwnDetail(Clause piece) {
+        return piece.length() < said.length()
+                && (piece.statesFault() || piece.hasAddress())
+                && !Secrecy.isPrivate(piece);
     }
 
     /** 修是修好了，但是… objects to the repairer and not to the repair, unless a fault follows. */
@@ -129,10 +165,13 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
                         command.addsWords() || command.is(DialogCommand.Answer.class, GeneralCommand.Complain.class));
     }
 
-    private boolean addsToTicket() {
+    private boolean addsToTicket(String script) {
         Decision meant = decision.meant();
         return tickets(meant).anyMatch(this::mayBeWithCompany)
                 && meant.all(command -> command.addsWords()
+                        || (command instanceof DialogCommand.Start start
+                                && start.requests().size() == 1
+                                && start.script().equals(script))
                         || command.is(
                                 FollowUpCommand.Comment.class,
                                 FollowUpCommand.Urge.class,

@@ -3,6 +3,7 @@ package org.bandeng.interpreter.policy;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bandeng.dialog.Input;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
@@ -37,7 +38,8 @@ record PrivateFollowUpRule(Turn turn, Situation situation, Clause said, Decision
 
     private Command placed(Command command, KnownTicket repair, KnownTicket secret) {
         if (command instanceof FollowUpCommand.Urge urge && urge.ticket().equals(secret) && isPlainUrge()) {
-            return new FollowUpCommand.Urge(repair, urge.words());
+            // Even a few words may name the private matter.
+            return new FollowUpCommand.Urge(repair, Input.Words.of(""));
         }
         if (command instanceof FollowUpCommand.Comment comment
                 && List.of(repair, secret).contains(comment.ticket())) {
@@ -53,7 +55,10 @@ record PrivateFollowUpRule(Turn turn, Situation situation, Clause said, Decision
 
     private boolean isAboutRepair(FollowUpCommand.Comment comment, KnownTicket repair) {
         if (comment.reply().equals("visit-time")) {
-            return !Secrecy.isPrivate(said);
+            // The community also makes visits, and may just have asked for a time.
+            return !Secrecy.isPrivate(said)
+                    && (comment.ticket().equals(repair)
+                            || comment.ticket().lastWord() != KnownTicket.LastWord.ASSIGNEES);
         }
         return comment.ticket().equals(repair)
                 && !comment.reply().equals("anonymous")

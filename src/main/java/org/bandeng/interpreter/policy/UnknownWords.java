@@ -72,6 +72,9 @@ record UnknownWords(Turn turn, Situation situation, Clause said, Decision decisi
         if (mayHideHarm()) {
             return decision.withFirst(passOn());
         }
+        if (mayBeCryForHelp()) {
+            return decision.withLast(new GeneralCommand.PassOn("passed-on-personal"));
+        }
         Command only = decision.only();
         if (only instanceof GeneralCommand.Ask && mayBeNoQuestion()) {
             return decision.withLast(GeneralCommand.PassOn.BESIDE_NOTE);
@@ -90,6 +93,14 @@ record UnknownWords(Turn turn, Situation situation, Clause said, Decision decisi
                 && turn.message().mayTellOfHarm()
                 && decision.any(command ->
                         command.addsWords() || (english && turn.startsReport(command) && !said.statesFault()));
+    }
+
+    /** Words about an illness that ask for nothing get a ticket, but a person must not wait for its deadline to read them. */
+    private boolean mayBeCryForHelp() {
+        return turn.startsReport()
+                && (turn.isAside() || !isLikely(Thresholds.MAYBE_REPORT))
+                && turn.message().mayTellOfHarm()
+                && Secrecy.kindOf(said) == MatterKind.PERSONAL;
     }
 
     /** A standard answer would end the matter, although the words may only resemble its question: 东西又坏了. */

@@ -257,6 +257,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
                     Triage.NONE,
                     false,
                     ticket.labels().priority() == Labels.Priority.TODAY,
+                    ticket.company() != null,
                     KnownTicket.LastWord.valueOf(lastWord));
         }
 

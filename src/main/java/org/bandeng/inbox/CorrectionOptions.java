@@ -12,6 +12,7 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.data.ValidationException;
 import org.bandeng.dialog.Script;
 import org.bandeng.nlu.place.PlaceReading;
+import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Ticket;
 import org.springframework.stereotype.Component;
@@ -105,9 +106,15 @@ public class CorrectionOptions {
 
     /** Returns the most probable category of a text, or an empty string if there is none. */
     public String categoryOf(String words) {
-        return dialogs.release().categoriesOf(words).stream()
+        DialogRelease release = dialogs.release();
+        return release.categoriesOf(words).stream()
                 .filter(categories()::containsKey)
                 .findFirst()
+                .map(guess -> release.scripts()
+                        .named(guess)
+                        .map(script ->
+                                release.forCommunityIfPrivate(script, words).name())
+                        .orElse(guess))
                 .filter(any -> !words.isBlank())
                 .orElse("");
     }

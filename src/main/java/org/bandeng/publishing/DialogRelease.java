@@ -19,6 +19,7 @@ import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.settings.OfficeSettings;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Script;
@@ -29,6 +30,8 @@ import org.bandeng.dialog.yaml.DialogFolder;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.ExampleUnderstanding;
 import org.bandeng.nlu.LearnedExamples;
+import org.bandeng.nlu.MatterKind;
+import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.TodayList;
 import org.bandeng.nlu.TodayListFile;
 import org.bandeng.nlu.Understanding;
@@ -255,6 +258,20 @@ public record DialogRelease(
         return understanding.categories(words).stream()
                 .map(Analysis.Guess::category)
                 .toList();
+    }
+
+    /**
+     * Returns the script for the words of a form, in place of a guess that would give private words to the property company. As in the
+     * chat, staff's corrections stand, and a personal matter holds up no repair.
+     */
+    public Script forCommunityIfPrivate(Script guessed, String words) {
+        MatterKind kind = MatterKind.of(words, new TextAnalyses());
+        boolean namesThing = guessed.hasKeywordIn(words)
+                || !guessed.head().subjects().namedIn(words).isEmpty();
+        boolean stays = !kind.overrules(guessed.name())
+                || understanding.taughtCategory(words).isPresent()
+                || (kind == MatterKind.PERSONAL && AnswerPatterns.describesProblem(words) && namesThing);
+        return kind.script().filter(any -> !stays).flatMap(scripts::named).orElse(guessed);
     }
 
     /** Returns whether a word occurs in several examples. Such a word, like 楼下, cannot be a place name. */

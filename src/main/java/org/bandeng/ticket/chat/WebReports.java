@@ -14,13 +14,10 @@ import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.history.Attachments;
-import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.nlu.Analysis;
-import org.bandeng.nlu.MatterKind;
-import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
@@ -164,10 +161,9 @@ public class WebReports {
                 .understand(words, directory, home.map(HomeAddress::place).orElse(null), LocalDateTime.now(clock));
         Script script = urgent
                 ? release.scripts().forEvent("emergency").orElseThrow()
-                : forCommunityIfPrivate(
+                : release.forCommunityIfPrivate(
                         mostLikelyScript(release, analysis),
-                        release.understanding().mask(words, directory),
-                        release);
+                        release.understanding().mask(words, directory));
         Place near = near(resident, words, directory);
         PlaceReading said = release.placeIn(words, directory, near);
         TypedPlace place = where.isEmpty()
@@ -212,20 +208,6 @@ public class WebReports {
                         own.place().id(),
                         said.detail().isEmpty() ? own.name() : own.place().fullName() + said.detail()))
                 .orElse(new TypedPlace(null, ""));
-    }
-
-    /** As in the chat, staff's corrections stand, and a personal matter holds up no repair. */
-    private static Script forCommunityIfPrivate(Script guessed, String words, DialogRelease release) {
-        MatterKind kind = MatterKind.of(words, new TextAnalyses());
-        boolean namesThing = guessed.hasKeywordIn(words)
-                || !guessed.head().subjects().namedIn(words).isEmpty();
-        boolean stays = !kind.overrules(guessed.name())
-                || release.understanding().taughtCategory(words).isPresent()
-                || (kind == MatterKind.PERSONAL && AnswerPatterns.describesProblem(words) && namesThing);
-        return kind.script()
-                .filter(any -> !stays)
-                .flatMap(release.scripts()::named)
-                .orElse(guessed);
     }
 
     /** Returns the script of the most probable category. The resident is not asked; staff correct mistakes. */

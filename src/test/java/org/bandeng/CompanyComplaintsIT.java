@@ -3,6 +3,8 @@ package org.bandeng;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.Organisation.Kind;
@@ -96,6 +98,14 @@ class CompanyComplaintsIT extends CompanyStories {
         assertThat(hears(guardZhang, "着火")).doesNotContain("投诉", "租出去");
     }
 
+    @ParameterizedTest
+    @CsvSource({"举报保安私收停车费，别让他们知道, property-mgmt", "老伴得了癌症，想请社区帮帮忙, other", "有车停在我的车位上, parking"})
+    void aCallersWordsSuggestACategoryThatSuitsThem(String words, String category) throws Exception {
+        String query = "?words=" + URLEncoder.encode(words, StandardCharsets.UTF_8);
+
+        assertThat(community.get("/inbox/report-suggestion" + query).body()).contains("\"" + category + "\"");
+    }
+
     @Test
     void recategorisingEndsTheCompanysAccess() throws Exception {
         TestResident resident = livingAt(HOME);
@@ -178,6 +188,8 @@ class CompanyComplaintsIT extends CompanyStories {
         assertThat(company.fillIn(shown(company, path(handed)), path(handed) + "/withdraw", "note=不用办"))
                 .contains("with-community");
         managerHan.says("接单 " + handed.number());
+        assertThat(managerHan.says("告诉住户发票明天就补")).doesNotContain("居民了");
+        assertThat(managerHan.says("转给居民")).contains("没有转成");
         managerHan.says("办结 " + handed.number() + " 已经补开发票");
 
         hears(secretaryFeng, "长庆物业说编号 " + complaint.number());

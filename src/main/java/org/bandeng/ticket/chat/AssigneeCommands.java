@@ -127,9 +127,10 @@ class AssigneeCommands {
                 .defaultIfEmpty(Result.refused(ticket, ""));
     }
 
-    /** The answer to 是怎么办好的 may be an aside that the resident must not get as the result. */
+    /** The answer to 是怎么办好的 may be an aside that the resident must not get. A complaint that was handed over has no resident to tell. */
     private Mono<Result> applyUnlessSecret(DialogAction.Work work, Ticket ticket, Actor who, MessageContext context) {
-        return READ_BY_RESIDENT.contains(work.command()) && ToResident.asksForSecrecy(work.note())
+        boolean hasNoReader = work.command().equals(JobSteps.TELL_RESIDENT) && ticket.isHandedOver();
+        return hasNoReader || (READ_BY_RESIDENT.contains(work.command()) && ToResident.asksForSecrecy(work.note()))
                 ? colleagueWords.note(work.note(), ticket, who).map(noted -> new Result(noted, false, "", true))
                 : acceptOwn(work, ticket, who)
                         .flatMap(taken -> apply(work, taken, who, context))

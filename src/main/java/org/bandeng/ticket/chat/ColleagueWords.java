@@ -58,7 +58,7 @@ class ColleagueWords implements ChatFeature {
                 // A second clause may be an aside: 告诉住户我明天去，别说是老王家的.
                 .filter(meant -> !confidential || Clauses.of(meant).size() == 1)
                 .switchIfEmpty(Mono.just(words).filter(any -> mayAnswer).filterWhen(any -> isAsked(ticket, author)))
-                .filter(meant -> !ToResident.asksForSecrecy(meant));
+                .filter(meant -> !ToResident.asksForSecrecy(meant) && !ticket.isHandedOver());
     }
 
     /** Whether the last that anybody has said or done on the ticket is the reporter's question to this assignee. */
@@ -137,6 +137,7 @@ class ColleagueWords implements ChatFeature {
                                 .count()
                         == 1)
                 .map(notes -> notes.get(0))
+                .filter(note -> !note.ticket().isHandedOver())
                 .flatMap(note -> tickets.find(note.ticket().id()).flatMap(ticket -> viewers.actorOf(member, ticket)
                         .flatMap(author -> wasSent(note)
                                 .flatMap(sent -> sent ? Mono.just(ticket) : send(note.note(), ticket, author)))

@@ -16,6 +16,7 @@ import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.history.DangerQuestions;
 import org.bandeng.data.DueJob;
 import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.nlu.MatterKind;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.place.PlaceReading;
@@ -74,7 +75,7 @@ class DangerQuestionJob {
                 .flatMap(resident -> questions.claim(question).flatMap(words -> {
                     Notice notice = notice(question, resident, words, policy.directory());
                     PlaceId place = placeOf(words, resident, policy.directory());
-                    return kindOf(words, resident, policy)
+                    return kindOf(words, question, policy)
                             .flatMapMany(kind -> audience.of(resident, place, kind, policy))
                             .concatMap(reader -> send(notice, reader))
                             .then();
@@ -83,9 +84,10 @@ class DangerQuestionJob {
     }
 
     private Mono<Void> send(Notice notice, DangerAudience.Reader reader) {
-        Notice shown = reader.readsWords()
-                ? notice
-                : notice.with("text", notifications.text(Notice.of("danger-words-private")));
+        // The words may have named another place than the home.
+        Notice instead =
+                Notice.of("danger-words-private").with("text", notice.facts().getOrDefault(NoticeTemplates.PLACE, ""));
+        Notice shown = reader.readsWords() ? notice : notice.with("text", notifications.text(instead));
         return notifications
                 .sendToStaff(
                         reader.id(),
@@ -94,8 +96,9 @@ class DangerQuestionJob {
     }
 
     /** Words that have opened a complaint about the company are an accusation, whatever the model makes of them. */
-    private Mono<MatterKind> kindOf(String words, Resident writer, AssignmentPolicy policy) {
-        return tickets.reportedBy(writer.id(), RECENT_TICKETS)
+    private Mono<MatterKind> kindOf(String words, DangerQuestions.Overdue question, AssignmentPolicy policy) {
+        return tickets.reportedBy(question.residentId(), RECENT_TICKETS)
+                .filter(ticket -> ticket.openedAt().isAfter(question.at().minus(KnownTicket.ONE_TURN)))
                 .collectList()
                 .map(recent -> recent.stream()
                                 .anyMatch(ticket -> ticket.aboutCompany() && words.contains(ticket.words()))

@@ -136,14 +136,16 @@ class CompanyComplaintsIT extends CompanyStories {
 
     @Test
     void aComplaintThatStaffCallABillGoesToTheCompany() throws Exception {
-        Ticket complaint = reports(livingAt(HOME), "我要投诉，物业费我已经交过了怎么又发催缴单");
+        TestResident resident = livingAt(HOME);
+        Ticket complaint = reports(resident, "我要投诉，物业费我已经交过了怎么又发催缴单");
 
         posts(complaint, "/bill", Map.of());
 
         assertThat(ticket(complaint.number()))
                 .extracting(Ticket::office, Ticket::assignee)
                 .containsExactly("长庆物业", id("韩经理"));
-        assertThat(company.get(path(complaint)).statusCode()).isEqualTo(200);
+        resident.says("收费的小王还私下收现金，自己揣兜里了");
+        assertThat(shown(company, path(complaint)).text()).contains("催缴单").doesNotContain("揣兜里");
     }
 
     @Test

@@ -22,15 +22,19 @@ public final class Secrecy {
                 .once(words, Secrecy.class, () -> words.isTaught() ? MatterKind.JOB : learnedKind(words));
     }
 
-    /** In a short message, a fault and its address can outweigh the accusation beside them, so the other clauses are also read alone. */
+    /** In a short message, a fault and its address can outweigh the accusation after them, so the later clauses are also read alone. */
     private static MatterKind learnedKind(Clause words) {
         Message message = words.message();
         String text = withoutThreats(words);
         MatterKind whole = MatterKind.of(message.reader().mask(text), message.analyses());
-        if (whole.isPrivate() || words.parts().size() == 1 || new Sentences(words).isLetter()) {
+        // A new fault without an address would get no ticket of its own, and one clause is too little to risk that.
+        boolean keepsRepair =
+                words.hasAddress() || !words.situation().reported().isEmpty();
+        if (whole.isPrivate() || !keepsRepair || new Sentences(words).isLetter()) {
             return whole;
         }
         return words.parts().stream()
+                .dropWhile(part -> !part.statesFault())
                 .filter(part -> text.contains(part.text()) && !part.statesFault() && !part.hasAddress())
                 // The word for a complaint may be denied, and has rules of its own.
                 .filter(part -> !part.has(Cue.COMPLAINT))
@@ -81,6 +85,13 @@ public final class Secrecy {
     /** Returns whether the company would be asked to answer this question. */
     public static boolean isCompanyBusiness(Clause question) {
         return EverydayQuestions.isPropertyBusiness(question.text());
+    }
+
+    /** Returns whether a message begins with this fault, and it cannot wait. After an accusation, a fault is one of its details. */
+    public static boolean opensWithUrgentFault(Clause message, Clause fault) {
+        return fault.statesFault()
+                && fault.today().isPresent()
+                && fault.contains(message.first().text());
     }
 
     /** 男朋友把我拉黑了 has a word for a fault, but nothing that anybody could repair. Nor has a quarrel or an enquiry. */

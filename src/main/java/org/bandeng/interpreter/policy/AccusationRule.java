@@ -99,9 +99,9 @@ record AccusationRule(Turn turn, Situation situation, Clause said, Decision deci
         Grievance part = new Grievance(fault, all.company());
         boolean bare = fault.statesFault() && all.words().length() - fault.length() <= BARE;
         return !part.complainsOfCompany()
-                && !Secrecy.isPrivate(fault)
+                && Secrecy.kindOf(fault) != MatterKind.ACCUSATION
                 && !part.disputesFee(request.script())
-                && (fault.hasAddress() || !all.complains() || bare);
+                && (fault.hasAddress() || !all.complains() || bare || Secrecy.opensWithUrgentFault(all.words(), fault));
     }
 
     /** 他还收了我两条烟, just after a complaint or a personal matter, names no matter of its own. */

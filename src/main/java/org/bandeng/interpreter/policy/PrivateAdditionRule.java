@@ -48,7 +48,8 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
     /** 不用修了，你们师傅要红包 still gets the question whether to withdraw, but the company does not learn why. */
     private Decision beforeQuestion(String script, Decision.Confirm confirm) {
         Command report = new DialogCommand.Start(said.words().forScript(script), false);
-        return new Decision.Confirm(List.of(report), confirm.question().withWords(""), confirm.again());
+        // A question that is asked again would note the unclear answer on the repair.
+        return new Decision.Confirm(List.of(report), confirm.question().withWords(""), false);
     }
 
     /** 没修好，师傅还收了我的钱 is a complaint, and the repair has failed too. */
@@ -89,7 +90,7 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
             return Stream.of(new FollowUpCommand.NotFixed(
                     doubt.ticket(), sure, plain ? said.first().words() : none));
         }
-        if (command instanceof FollowUpCommand.Comment comment && isOwnDetail(said.read(comment.words()))) {
+        if (command instanceof FollowUpCommand.Comment comment && isOwnDetail(comment)) {
             return Stream.of(comment);
         }
         return command instanceof FollowUpCommand.Urge urge
@@ -98,9 +99,13 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
     }
 
     /** A message may have been cut in two. Half of an accusation would show who has made it. */
-    private boolean isOwnDetail(Clause piece) {
+    private boolean isOwnDetail(FollowUpCommand.Comment comment) {
+        Clause piece = said.read(comment.words());
         return piece.length() < said.length()
-                && (piece.statesFault() || piece.hasAddress())
+                && (piece.statesFault()
+                        || piece.hasAddress()
+                        || piece.hasPersonalData()
+                        || comment.reply().equals("visit-time"))
                 && !Secrecy.isPrivate(piece);
     }
 

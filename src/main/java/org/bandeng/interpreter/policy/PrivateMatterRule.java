@@ -85,10 +85,12 @@ record PrivateMatterRule(Turn turn, Situation situation, Clause said, Decision d
     /** Without an address of its own, a fault is a detail of the accusation, and would be filed at the writer's door. */
     private Stream<Input.Words> besideAccusation(DialogCommand.Start start, Clause all) {
         return start.requests().size() > 1
-                ? start.requests().stream()
-                        .filter(each ->
-                                said.read(each).statesFault() && said.read(each).hasAddress())
+                ? start.requests().stream().filter(each -> standsAlone(said.read(each), all))
                 : turn.as(CompanyComplaint::new).leadingFault(start.request(), all).stream();
+    }
+
+    private static boolean standsAlone(Clause fault, Clause all) {
+        return (fault.statesFault() && fault.hasAddress()) || Secrecy.opensWithUrgentFault(all, fault);
     }
 
     /** A request with private words keeps only its clauses with a fault or an address. */

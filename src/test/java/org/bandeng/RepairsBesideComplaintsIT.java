@@ -64,6 +64,18 @@ class RepairsBesideComplaintsIT extends CompanyStories {
     }
 
     @Test
+    void fearOfANeighbourStaysOnTheComplaintAboutHim() {
+        TestResident resident = livingAt(HOME);
+        List.of("5号楼2单元楼上那狗又叫了一宿", "别跟他说是我投诉的 上回他来砸我门").forEach(resident::says);
+
+        assertThat(ticketsOf(resident))
+                .singleElement()
+                .extracting(Ticket::summary)
+                .asString()
+                .contains("别跟他说");
+    }
+
+    @Test
     void anIllnessAfterARepairGetsTheNumberToCall() {
         TestResident resident = livingAt(HOME);
         reports(resident, "3号楼2单元楼道灯坏了");

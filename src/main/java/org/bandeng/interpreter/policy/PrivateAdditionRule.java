@@ -11,6 +11,7 @@ import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
+import org.bandeng.interpreter.clause.Grievance;
 import org.bandeng.interpreter.clause.Secrecy;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -33,6 +34,7 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
         }
         return Secrecy.scriptFor(said)
                 .filter(script -> (addsToDraft() || addsToTicket(script) || isRemark()) && !isNeededForRepair())
+                .filter(any -> !accusesNeighbour())
                 .map(this::apart)
                 .orElseGet(this::withFailedRepair);
     }
@@ -116,6 +118,14 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
                         .noneMatch(part -> part.isListed("not-fixed")
                                 || (part.has(Cue.PERSISTS) && !Secrecy.isPrivate(part))
                                 || part.statesFault());
+    }
+
+    /** After a complaint about a neighbour, 他 is that neighbour, and a wish to stay anonymous must stand on that ticket. */
+    private boolean accusesNeighbour() {
+        return Secrecy.kindOf(said) == MatterKind.ACCUSATION
+                && !said.has(Cue.REPAIRER)
+                && !situation.isScript("property-mgmt", company -> new Grievance(said, company).namesCompanyOrStaff())
+                && decision.named().anyMatch(ticket -> said.read(ticket.words()).accusesNeighbour(ticket.script()));
     }
 
     private boolean isNeededForRepair() {

@@ -52,6 +52,10 @@ record PrivateMatterRule(Turn turn, Situation situation, Clause said, Decision d
         if (start.requests().size() > 1 && start.script().equals("property-mgmt")) {
             return start;
         }
+        // The company does not read this category, so a language model's choice of it can stand.
+        if (turn.isChosen() && start.requests().size() == 1 && start.script().equals("other")) {
+            return start;
+        }
         // A report that came in pieces has more words than the message.
         Clause all = said.read(start.request()).contains(said.text()) ? said.read(start.request()) : said;
         // A grumble was asked about, and the answer is a plain fault: 物业光会收钱, then 我车位被占了.

@@ -204,10 +204,11 @@ class ArchitectureTest {
     @Test
     void rulesHoldNoChineseWords() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/main/java/org/bandeng/interpreter/policy"))) {
-            assertThat(files).isNotEmpty().allSatisfy(file -> assertThat(
-                            Files.readString(file).replaceAll("(?s)/\\*.*?\\*/|//[^\\n]*", ""))
-                    .as(file.toString())
-                    .doesNotContainPattern("\\p{IsHan}"));
+            assertThat(files)
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(Files.readString(file).replaceAll("(?s)/\\*.*?\\*/|//[^\\n]*", ""))
+                            .as(file.toString())
+                            .doesNotContainPattern("\\p{IsHan}"));
         }
     }
 

@@ -497,14 +497,16 @@ class ClosedLoopIT {
         TicketNumber number = noise();
         JsonNode offer = weChat.awaitPush(stewardChen.openId(), "派给您一单，编号 " + number);
         assertThat(auntLi.sendsPicture("media-of-the-noise")).contains("已加到编号 " + number);
-        await("the picture").until(() -> program.value(
-                        "select count(*) from media where media_id = 'media-of-the-noise' and status = 'stored'")
-                .equals(1L));
+        await("the picture")
+                .until(() -> program.value(
+                                "select count(*) from media where media_id = 'media-of-the-noise' and status = 'stored'")
+                        .equals(1L));
 
         taps(stewardChen, offer, "接单");
 
-        await("the picture").until(() -> weChat.postsTo("/cgi-bin/message/custom/send", stewardChen.openId()).stream()
-                .anyMatch(body -> body.path("msgtype").asString().equals("image")));
+        await("the picture")
+                .until(() -> weChat.postsTo("/cgi-bin/message/custom/send", stewardChen.openId()).stream()
+                        .anyMatch(body -> body.path("msgtype").asString().equals("image")));
     }
 
     @Test
@@ -541,9 +543,10 @@ class ClosedLoopIT {
         TicketNumber number = noise();
         JsonNode offer = weChat.awaitPush(stewardChen.openId(), "派给您一单，编号 " + number);
         auntLi.sendsPicture("media-of-somebody-who-leaves");
-        await("the picture").until(() -> program.value(
-                        "select count(*) from media where media_id = 'media-of-somebody-who-leaves' and status = 'stored'")
-                .equals(1L));
+        await("the picture")
+                .until(() -> program.value(
+                                "select count(*) from media where media_id = 'media-of-somebody-who-leaves' and status = 'stored'")
+                        .equals(1L));
         taps(stewardChen, offer, "接单");
         stewardChen.says("办结 " + number + " 说好了");
 

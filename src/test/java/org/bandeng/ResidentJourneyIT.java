@@ -92,10 +92,11 @@ class ResidentJourneyIT {
                 .containsEntry("office", "幸福里物业服务中心");
         assertThat(history(number)).containsExactly("open resident", "dispatch system", "add resident");
         assertThat(answersNotDelivered()).isEmpty();
-        await("the picture").until(() -> program.value(
-                        "select count(*) from media m join message g on g.media_id = m.id join ticket t on t.id = g.ticket_id"
-                                + " where m.status = 'stored' and t.number = " + number)
-                .equals(1L));
+        await("the picture")
+                .until(() -> program.value(
+                                "select count(*) from media m join message g on g.media_id = m.id join ticket t on t.id = g.ticket_id"
+                                        + " where m.status = 'stored' and t.number = " + number)
+                        .equals(1L));
 
         wangFang.does(TicketAction.ACCEPT, number, "");
         weChat.awaitPush(auntLi.openId(), "王芳已接单");

@@ -91,8 +91,9 @@ class TableOwnersTest {
     private static Map<String, Set<String>> featuresByTable(Pattern use) throws IOException {
         Map<String, Set<String>> features = new TreeMap<>();
         for (Path file : sources()) {
-            tablesIn(file, use).forEach(table -> features.computeIfAbsent(table, key -> new TreeSet<>())
-                    .add(featureOf(file)));
+            tablesIn(file, use)
+                    .forEach(table -> features.computeIfAbsent(table, key -> new TreeSet<>())
+                            .add(featureOf(file)));
         }
         return features;
     }

@@ -67,11 +67,13 @@ public class LoginManager implements ReactiveAuthenticationManager {
         return browsers.find(exchange, wanted.getName())
                 .map(browser -> new LoginThrottle.Attempt(wanted.getName(), addressOf(exchange), browser))
                 .flatMap(attempt -> authenticate(wanted, exchange, attempt))
-                .doOnError(AuthenticationException.class, refused -> meters.counter(
-                                "bandeng.logins.rejected",
-                                "reason",
-                                refused instanceof LockedException ? "too-many" : "wrong")
-                        .increment());
+                .doOnError(
+                        AuthenticationException.class,
+                        refused -> meters.counter(
+                                        "bandeng.logins.rejected",
+                                        "reason",
+                                        refused instanceof LockedException ? "too-many" : "wrong")
+                                .increment());
     }
 
     private Mono<Authentication> authenticate(
@@ -89,8 +91,10 @@ public class LoginManager implements ReactiveAuthenticationManager {
                         .then(browsers.remember(exchange, wanted.getName()))
                         .then(audit.record(AuditLog.Action.LOGIN, user(known), wanted.getName(), attempt.address()))
                         .thenReturn(known))
-                .onErrorResume(BadCredentialsException.class, wrong -> auditFailure(wanted.getName(), attempt.address())
-                        .then(Mono.<Authentication>error(wrong)));
+                .onErrorResume(
+                        BadCredentialsException.class,
+                        wrong -> auditFailure(wanted.getName(), attempt.address())
+                                .then(Mono.<Authentication>error(wrong)));
     }
 
     /** Checks the password. An unknown username takes as long as a known one, so timing does not reveal which accounts exist. */

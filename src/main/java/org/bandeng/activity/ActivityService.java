@@ -137,10 +137,12 @@ public class ActivityService implements JobHandler {
         long id = own.activityId();
         Flux<SignUp> seats = Flux.defer(() -> activities.signUps(id))
                 .filter(each -> each.slot() == own.slot() && Objects.equals(each.residentId(), own.residentId()));
-        return activities.lock(id).flatMap(open -> activities
-                .addSeats(own, people)
-                .then(cancel(seats.skip(people)))
-                .then(seats.collectList()));
+        return activities
+                .lock(id)
+                .flatMap(open -> activities
+                        .addSeats(own, people)
+                        .then(cancel(seats.skip(people)))
+                        .then(seats.collectList()));
     }
 
     /** Cancels the latest first, so that none of them moves up only to be cancelled. */
@@ -155,10 +157,13 @@ public class ActivityService implements JobHandler {
     public Mono<Void> cancel(long id, long signUp) {
         return activities
                 .lock(id)
-                .flatMap(activity -> activities.signUps(id).collectList().flatMap(all -> Flux.fromIterable(all)
-                        .filter(each -> each.id() == signUp)
-                        .next()
-                        .flatMap(own -> moveUp(activity, own, all).then(activities.deleteSignUp(own)))));
+                .flatMap(activity -> activities
+                        .signUps(id)
+                        .collectList()
+                        .flatMap(all -> Flux.fromIterable(all)
+                                .filter(each -> each.id() == signUp)
+                                .next()
+                                .flatMap(own -> moveUp(activity, own, all).then(activities.deleteSignUp(own)))));
     }
 
     private Mono<Void> moveUp(Activity activity, SignUp leaving, List<SignUp> all) {

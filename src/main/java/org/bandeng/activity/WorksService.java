@@ -74,15 +74,17 @@ public class WorksService implements TicketListener, JobHandler {
                 .with("ticket.number", ticket.number())
                 .with("note", quiet ? works.noiseHours() : "")
                 .asConfidential();
-        return activities.link(works.id(), ticket.number()).flatMap(linked -> notifications
-                .sendToStaff(works.contractorId(), complaint)
-                .filter(told -> !told)
-                .flatMap(no -> notifications.sendToStaff(works.organizerId(), complaint))
-                .then(notifications.send(
-                        List.of(ticket.resident()),
-                        notices.notice("works-linked", works)
-                                .with("ticket.number", linked)
-                                .with("text", works.noiseHours()))));
+        return activities
+                .link(works.id(), ticket.number())
+                .flatMap(linked -> notifications
+                        .sendToStaff(works.contractorId(), complaint)
+                        .filter(told -> !told)
+                        .flatMap(no -> notifications.sendToStaff(works.organizerId(), complaint))
+                        .then(notifications.send(
+                                List.of(ticket.resident()),
+                                notices.notice("works-linked", works)
+                                        .with("ticket.number", linked)
+                                        .with("text", works.noiseHours()))));
     }
 
     @Override
@@ -112,8 +114,10 @@ public class WorksService implements TicketListener, JobHandler {
                 .then(
                         works.endsAt().isBefore(clock.instant())
                                 ? Mono.empty()
-                                : tickets.getObject().open(plan, Actor.SYSTEM).flatMap(ticket -> activities
-                                        .link(works.id(), ticket.number())
-                                        .then(volunteers.assign(ticket, supervisor))));
+                                : tickets.getObject()
+                                        .open(plan, Actor.SYSTEM)
+                                        .flatMap(ticket -> activities
+                                                .link(works.id(), ticket.number())
+                                                .then(volunteers.assign(ticket, supervisor))));
     }
 }

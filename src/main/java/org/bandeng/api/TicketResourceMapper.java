@@ -42,17 +42,21 @@ public class TicketResourceMapper {
     public Flux<TicketResource> map(List<Ticket> page, UnaryOperator<Ticket> mask) {
         Confidentiality confidentiality = Confidentiality.of(dialogs.scripts());
         List<TicketId> ids = page.stream().map(Ticket::id).toList();
-        return staff.names().flatMapMany(names -> externalNumbers.of(ids).flatMapMany(numbers -> surveys.ratingsOf(page)
-                .flatMapMany(ratings -> tickets.discardedAmong(page)
-                        .flatMapMany(discarded -> Flux.fromIterable(page).concatMap(ticket -> mergedInto(ticket)
-                                .map(target -> resource(
-                                        mask.apply(ticket),
-                                        confidentiality.covers(ticket),
-                                        names,
-                                        numbers.getOrDefault(ticket.id(), List.of()),
-                                        target.orElse(null),
-                                        ratings.get(ticket.id()),
-                                        discarded.contains(ticket.id()))))))));
+        return staff.names()
+                .flatMapMany(names -> externalNumbers
+                        .of(ids)
+                        .flatMapMany(numbers -> surveys.ratingsOf(page)
+                                .flatMapMany(ratings -> tickets.discardedAmong(page)
+                                        .flatMapMany(discarded -> Flux.fromIterable(page)
+                                                .concatMap(ticket -> mergedInto(ticket)
+                                                        .map(target -> resource(
+                                                                mask.apply(ticket),
+                                                                confidentiality.covers(ticket),
+                                                                names,
+                                                                numbers.getOrDefault(ticket.id(), List.of()),
+                                                                target.orElse(null),
+                                                                ratings.get(ticket.id()),
+                                                                discarded.contains(ticket.id()))))))));
     }
 
     private Mono<Optional<String>> mergedInto(Ticket ticket) {

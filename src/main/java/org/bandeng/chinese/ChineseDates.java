@@ -54,12 +54,11 @@ public final class ChineseDates {
             return weeks > 0 ? today.plusWeeks(weeks).with(weekday) : today.with(TemporalAdjusters.nextOrSame(weekday));
         }
         if (found.group("count") != null) {
-            long days =
-                    switch (found.group("unit")) {
-                        case "天" -> 1;
-                        case "个月" -> 30;
-                        default -> 7;
-                    };
+            long days = switch (found.group("unit")) {
+                case "天" -> 1;
+                case "个月" -> 30;
+                default -> 7;
+            };
             return today.plusDays(
                     found.group("count").equals("半") ? days / 2 : days * ChineseNumerals.parse(found.group("count")));
         }

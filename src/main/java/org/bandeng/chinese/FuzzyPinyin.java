@@ -31,10 +31,12 @@ public final class FuzzyPinyin {
         List<String> known = CACHE.get(character);
         return known != null
                 ? known
-                : CACHE.computeIfAbsent(character, unknown -> PinyinTable.syllablesOf(unknown).stream()
-                        .map(FuzzyPinyin::mergeSimilarSounds)
-                        .distinct()
-                        .toList());
+                : CACHE.computeIfAbsent(
+                        character,
+                        unknown -> PinyinTable.syllablesOf(unknown).stream()
+                                .map(FuzzyPinyin::mergeSimilarSounds)
+                                .distinct()
+                                .toList());
     }
 
     /** Spells words in pinyin, without tones and blanks. Other characters stay. */

@@ -17,7 +17,7 @@ public final class WaitingDays {
     /** Returns from 1 to 10 days; empty if the words name no day. */
     public static Optional<Integer> in(String words, LocalDate today) {
         // 敲了半天门 is no wait.
-        return ChineseDates.find(words.replace("了半天", ""), today)
-                .map(day -> (int) Math.max(1, Math.min(LONGEST, ChronoUnit.DAYS.between(today, day))));
+        return ChineseDates.find(words.replace("了半天", ""), today).map(day ->
+                (int) Math.max(1, Math.min(LONGEST, ChronoUnit.DAYS.between(today, day))));
     }
 }

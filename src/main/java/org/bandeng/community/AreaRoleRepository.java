@@ -38,8 +38,10 @@ public class AreaRoleRepository {
         this.sql = sql;
         this.contacts = contacts;
         this.cache = cache;
-        this.current = cache.cached(Part.STAFF, () -> load().flatMap(
-                        posts -> scopesOf(posts, scopes).flatMap(seen -> leaves.all()
+        this.current = cache.cached(
+                Part.STAFF,
+                () -> load().flatMap(posts -> scopesOf(posts, scopes)
+                        .flatMap(seen -> leaves.all()
                                 .zipWhen(
                                         any -> organisations.current(),
                                         (away, known) -> new RoleAssignments(posts, workload, seen, away, known)))));

@@ -181,18 +181,20 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
             top.allowOnly(List.of("hours", "years"));
             top.map("hours")
                     .ifPresentOrElse(days -> week.putAll(week(days)), () -> top.problem("\"hours\" is missing"));
-            top.map("years").ifPresent(years -> years.names()
-                    .forEach(year -> years.map(year).ifPresent(each -> {
-                        each.allowOnly(List.of("holidays", "workdays"));
-                        holidays.addAll(dates(each, "holidays", year));
-                        workdays.addAll(dates(each, "workdays", year));
-                        holidays.stream()
-                                .filter(workdays::contains)
-                                .findFirst()
-                                .ifPresent(both -> each.problemAt(
-                                        "workdays",
-                                        "%s is a holiday and a workday; it can be one of them".formatted(both)));
-                    })));
+            top.map("years")
+                    .ifPresent(years -> years.names()
+                            .forEach(year -> years.map(year).ifPresent(each -> {
+                                each.allowOnly(List.of("holidays", "workdays"));
+                                holidays.addAll(dates(each, "holidays", year));
+                                workdays.addAll(dates(each, "workdays", year));
+                                holidays.stream()
+                                        .filter(workdays::contains)
+                                        .findFirst()
+                                        .ifPresent(both -> each.problemAt(
+                                                "workdays",
+                                                "%s is a holiday and a workday; it can be one of them"
+                                                        .formatted(both)));
+                            })));
         });
         problems.addAll(file.problems());
         return new BusinessCalendar(week, holidays, workdays);
@@ -209,10 +211,12 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
                                 .formatted(key, ClosestName.to(key, DAYS)));
             }
             List<Hours> hours = new ArrayList<>();
-            spans(days.texts(key)).forEach(each -> hours(each)
-                    .ifPresentOrElse(
-                            hours::add,
-                            () -> days.problemAt(key, "\"%s\" are no hours; write 9:00-12:00".formatted(each))));
+            spans(days.texts(key))
+                    .forEach(each -> hours(each)
+                            .ifPresentOrElse(
+                                    hours::add,
+                                    () -> days.problemAt(
+                                            key, "\"%s\" are no hours; write 9:00-12:00".formatted(each))));
             hours.sort(Comparator.comparing(Hours::from));
             for (int i = 1; i < hours.size(); i++) {
                 if (hours.get(i).from().isBefore(hours.get(i - 1).to())) {
@@ -234,10 +238,12 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
     /** Finds the spans of a valid {@code calendar.yaml} that count as night but may mean the afternoon. */
     public static List<Problem> warnings(String name, String text) {
         YamlFile file = new YamlFile(name);
-        file.read(text).flatMap(top -> top.map("hours")).ifPresent(days -> days.names()
-                .forEach(key -> spans(days.texts(key)).stream()
-                        .filter(DutyHours::isDoubtful)
-                        .forEach(span -> days.problemAt(key, AT_NIGHT.formatted(span)))));
+        file.read(text)
+                .flatMap(top -> top.map("hours"))
+                .ifPresent(days -> days.names()
+                        .forEach(key -> spans(days.texts(key)).stream()
+                                .filter(DutyHours::isDoubtful)
+                                .forEach(span -> days.problemAt(key, AT_NIGHT.formatted(span)))));
         return file.problems();
     }
 
@@ -263,8 +269,10 @@ public record BusinessCalendar(Map<DayOfWeek, List<Hours>> week, Set<LocalDate> 
             if (days.isEmpty() || hours.isEmpty() || hours.size() < words.length - 1) {
                 return Optional.empty();
             }
-            days.forEach(
-                    day -> week.merge(day, hours, (earlier, later) -> Stream.concat(earlier.stream(), later.stream())
+            days.forEach(day -> week.merge(
+                    day,
+                    hours,
+                    (earlier, later) -> Stream.concat(earlier.stream(), later.stream())
                             .sorted(Comparator.comparing(Hours::from))
                             .toList()));
         }

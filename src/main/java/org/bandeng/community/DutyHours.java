@@ -94,8 +94,9 @@ public final class DutyHours {
         if (!clear) {
             return Optional.empty();
         }
-        return read(written).filter(written::equals).or(() -> hours.write()
-                .map(text -> inChinese(text).replace("全天", "0:00-24:00")));
+        return read(written)
+                .filter(written::equals)
+                .or(() -> hours.write().map(text -> inChinese(text).replace("全天", "0:00-24:00")));
     }
 
     /** Reads the spans of one day by the same rules: 上午8:30-11:30 下午2:30-5:30 gives 8:30-11:30 and 14:30-17:30. */
@@ -273,14 +274,13 @@ public final class DutyHours {
     private static int minutes(@Nullable String period, String hours, @Nullable String minutes) {
         int hour = Integer.parseInt(hours);
         int minute = minutes == null || minutes.equals("整") ? 0 : minutes.equals("半") ? 30 : Integer.parseInt(minutes);
-        int offset =
-                switch (Objects.requireNonNullElse(period, "")) {
-                    case "中午" -> hour < 4 ? 12 : 0;
-                    case "下午", "傍晚" -> hour < 12 ? 12 : 0;
-                    case "晚上", "晚", "夜里", "夜间" -> hour > 4 && hour <= 12 ? 12 : 0;
-                    case "凌晨" -> hour == 12 ? -12 : 0;
-                    default -> 0;
-                };
+        int offset = switch (Objects.requireNonNullElse(period, "")) {
+            case "中午" -> hour < 4 ? 12 : 0;
+            case "下午", "傍晚" -> hour < 12 ? 12 : 0;
+            case "晚上", "晚", "夜里", "夜间" -> hour > 4 && hour <= 12 ? 12 : 0;
+            case "凌晨" -> hour == 12 ? -12 : 0;
+            default -> 0;
+        };
         return minute < 60 ? (hour + offset) * 60 + minute : -1;
     }
 

@@ -22,10 +22,13 @@ public class LeaveRepository {
         this.sql = sql;
         this.cache = cache;
         this.clock = clock;
-        this.current = cache.cached(Part.STAFF, () -> sql.query(
-                        Row.class, "select id, away_until from staff where away_until is not null and left_at is null")
-                .collectMap(Row::id, row -> LocalDate.ofInstant(row.awayUntil, clock.getZone()))
-                .map(Leaves::new));
+        this.current = cache.cached(
+                Part.STAFF,
+                () -> sql.query(
+                                Row.class,
+                                "select id, away_until from staff where away_until is not null and left_at is null")
+                        .collectMap(Row::id, row -> LocalDate.ofInstant(row.awayUntil, clock.getZone()))
+                        .map(Leaves::new));
     }
 
     private record Row(StaffId id, Instant awayUntil) {}

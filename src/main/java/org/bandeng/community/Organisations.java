@@ -68,8 +68,9 @@ public final class Organisations {
     /** Returns all organisations, the own one first. A record with its name is the same organisation. */
     public List<Organisation> all() {
         String ownName = own.get().name;
-        return Stream.concat(own().stream(), byId.values().stream().filter(each -> !each.name()
-                        .equals(ownName)))
+        return Stream.concat(
+                        own().stream(),
+                        byId.values().stream().filter(each -> !each.name().equals(ownName)))
                 .toList();
     }
 

@@ -84,9 +84,12 @@ public final class RoleAssignments {
                 .collect(Collectors.groupingBy(post -> post.holder().id()));
         byName = posts.stream()
                 .collect(Collectors.groupingBy(post -> post.holder().name()));
-        byRole.keySet().stream().sorted().forEach(title -> Trade.of(title).forEach(trade -> titlesByTrade
-                .computeIfAbsent(trade, any -> new ArrayList<>())
-                .add(title)));
+        byRole.keySet().stream()
+                .sorted()
+                .forEach(title -> Trade.of(title)
+                        .forEach(trade -> titlesByTrade
+                                .computeIfAbsent(trade, any -> new ArrayList<>())
+                                .add(title)));
     }
 
     /** Returns the roles of those who get pushes, as if all of them were on duty. Staff on leave are left out. */

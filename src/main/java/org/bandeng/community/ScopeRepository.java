@@ -55,8 +55,9 @@ public class ScopeRepository {
     private record Scopes(Scope ofAccount, Scope inFirm) {}
 
     private Mono<Map<StaffId, Scopes>> load() {
-        return loadAreas().collect(Collectors.groupingBy(StaffPart::staff)).flatMap(areas -> places.directory()
-                .zipWhen(any -> organisations.current(), (directory, known) -> {
+        return loadAreas()
+                .collect(Collectors.groupingBy(StaffPart::staff))
+                .flatMap(areas -> places.directory().zipWhen(any -> organisations.current(), (directory, known) -> {
                     FirmScopes firms = new FirmScopes(directory, known);
                     return areas.values().stream()
                             .collect(Collectors.toMap(
@@ -115,16 +116,21 @@ public class ScopeRepository {
     }
 
     private static Optional<String> name(Area part, PlaceDirectory directory) {
-        return directory.place(new PlaceId(part.place)).map(Place::fullName).or(() -> directory
-                .grid(new GridId(part.grid))
-                .map(Grid::fullName));
+        return directory
+                .place(new PlaceId(part.place))
+                .map(Place::fullName)
+                .or(() -> directory.grid(new GridId(part.grid)).map(Grid::fullName));
     }
 
     /** Returns the names that match neither a place nor a grid. */
     public Mono<List<String>> unknownNames(List<String> names) {
-        return places.directory().zipWhen(any -> organisations.current(), (directory, known) -> names.stream()
-                .filter(name -> findAreas(name, directory, known).isEmpty())
-                .toList());
+        return places.directory()
+                .zipWhen(
+                        any -> organisations.current(),
+                        (directory, known) -> names.stream()
+                                .filter(name ->
+                                        findAreas(name, directory, known).isEmpty())
+                                .toList());
     }
 
     /**
@@ -134,23 +140,26 @@ public class ScopeRepository {
      * @return the unknown names; if there are any, nothing was changed
      */
     public Mono<List<String>> restrictTo(StaffId staff, List<String> names) {
-        return places.directory().flatMap(directory -> organisations.current().flatMap(known -> {
-            List<String> unknown = names.stream()
-                    .filter(name -> findAreas(name, directory, known).isEmpty())
-                    .toList();
-            List<Area> parts = names.stream()
-                    .flatMap(name -> findAreas(name, directory, known).stream())
-                    .toList();
-            return unknown.isEmpty() ? replace(staff, parts).thenReturn(unknown) : Mono.just(unknown);
-        }));
+        return places.directory()
+                .flatMap(directory -> organisations.current().flatMap(known -> {
+                    List<String> unknown = names.stream()
+                            .filter(name -> findAreas(name, directory, known).isEmpty())
+                            .toList();
+                    List<Area> parts = names.stream()
+                            .flatMap(name -> findAreas(name, directory, known).stream())
+                            .toList();
+                    return unknown.isEmpty() ? replace(staff, parts).thenReturn(unknown) : Mono.just(unknown);
+                }));
     }
 
     /** An organisation's name stands for the compounds that it has now. */
     private static List<Area> findAreas(String name, PlaceDirectory directory, Organisations known) {
-        return findArea(name, directory).map(List::of).orElseGet(() -> known.named(name).stream()
-                .flatMap(organisation -> known.compoundsOf(organisation, directory).stream())
-                .map(compound -> new Area(compound.id().value(), 0))
-                .toList());
+        return findArea(name, directory)
+                .map(List::of)
+                .orElseGet(() -> known.named(name).stream()
+                        .flatMap(organisation -> known.compoundsOf(organisation, directory).stream())
+                        .map(compound -> new Area(compound.id().value(), 0))
+                        .toList());
     }
 
     private static Optional<Area> findArea(String name, PlaceDirectory directory) {

@@ -48,11 +48,13 @@ public class StaffRepository implements PersonalDataStore {
         this.totpKeys = new Encryption(secrets, "totp");
         this.clock = clock;
         this.cache = cache;
-        this.roster = cache.cached(Part.STAFF, () -> sql.query(
-                        Row.class,
-                        "select" + COLUMNS + ", left_at is null as active, stand_in_id from staff order by id")
-                .collectList()
-                .map(Roster::of));
+        this.roster = cache.cached(
+                Part.STAFF,
+                () -> sql.query(
+                                Row.class,
+                                "select" + COLUMNS + ", left_at is null as active, stand_in_id from staff order by id")
+                        .collectList()
+                        .map(Roster::of));
     }
 
     private record Row(
@@ -221,10 +223,11 @@ public class StaffRepository implements PersonalDataStore {
      * dispatchers, because nobody else may hear of an emergency in their area.
      */
     public Flux<StaffMember> findOfficeStaffWithPushes() {
-        return leaves.all().flatMapMany(away -> findActive()
-                .filter(member -> member.role() != StaffMember.Role.STEWARD && member.recipient() != null)
-                .filter(member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER)
-                        || !away.isAway(member.id(), LocalDate.now(clock))));
+        return leaves.all()
+                .flatMapMany(away -> findActive()
+                        .filter(member -> member.role() != StaffMember.Role.STEWARD && member.recipient() != null)
+                        .filter(member -> member.role().isAtLeast(StaffMember.Role.DISPATCHER)
+                                || !away.isAway(member.id(), LocalDate.now(clock))));
     }
 
     /** Finds active staff with this name who can be notified. */

@@ -52,8 +52,10 @@ public class ConversationService {
             Duration waiting = intake.timeLimit(message).plus(planner.timeLimit());
             return recordings.track(
                     message,
-                    laterTexts ->
-                            conversations.inTurn(message, waiting, conversation -> guard.apply(conversation.turn())
+                    laterTexts -> conversations.inTurn(
+                            message,
+                            waiting,
+                            conversation -> guard.apply(conversation.turn())
                                     .then(intake.take(message, conversation.turn(), laterTexts.startWith(behind)))
                                     .flatMap(taken -> new Turn(taken, conversation).run())));
         });
@@ -70,22 +72,25 @@ public class ConversationService {
         private @Nullable StoredConversation after;
 
         Mono<Processed> run() {
-            return units.run(attempt(true), () -> messages.lockSender(
-                            taken.message(), conversation.turn().fence())
-                    .then(attempt(false)));
+            return units.run(
+                    attempt(true),
+                    () -> messages.lockSender(
+                                    taken.message(), conversation.turn().fence())
+                            .then(attempt(false)));
         }
 
         private Mono<Processed> attempt(boolean first) {
-            return arrivals.lookUp(taken.message()).flatMap(arrival -> conversation
-                    .load(arrival)
-                    .flatMap(state -> contexts.of(taken.message(), arrival, state))
-                    // Answering takes longer than reading, so free the connection's thread for other work.
-                    .publishOn(admission.schedulerFor(taken.message().openId()))
-                    .flatMap(context -> arrival.duplicate()
-                            ? repeat(context)
-                            : answer(arrival, context, first)
-                                    .map(result -> result.composedBy(heldUpdates.composer()))
-                                    .flatMap(result -> store(arrival, context, result))));
+            return arrivals.lookUp(taken.message())
+                    .flatMap(arrival -> conversation
+                            .load(arrival)
+                            .flatMap(state -> contexts.of(taken.message(), arrival, state))
+                            // Answering takes longer than reading, so free the connection's thread for other work.
+                            .publishOn(admission.schedulerFor(taken.message().openId()))
+                            .flatMap(context -> arrival.duplicate()
+                                    ? repeat(context)
+                                    : answer(arrival, context, first)
+                                            .map(result -> result.composedBy(heldUpdates.composer()))
+                                            .flatMap(result -> store(arrival, context, result))));
         }
 
         /** The first attempt may have stored the message and lost only the answer to its commit. Its state holds then. */

@@ -117,11 +117,13 @@ public class CorrectionService {
 
     private Mono<Void> inTurn(Request request, Resident resident) {
         return conversations
-                .withoutMessage(resident, "correction|" + UUID.randomUUID(), (present, state) -> load(
-                                present, state, request.message())
-                        .flatMap(subject -> subject.stored.isCorrectedTo(request.command())
-                                ? Mono.just(state)
-                                : carryOut(request, subject, state)))
+                .withoutMessage(
+                        resident,
+                        "correction|" + UUID.randomUUID(),
+                        (present, state) -> load(present, state, request.message())
+                                .flatMap(subject -> subject.stored.isCorrectedTo(request.command())
+                                        ? Mono.just(state)
+                                        : carryOut(request, subject, state)))
                 .flatMap(done -> done ? Mono.empty() : ValidationException.error("correction"));
     }
 

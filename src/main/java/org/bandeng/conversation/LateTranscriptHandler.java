@@ -48,8 +48,9 @@ class LateTranscriptHandler {
                 .find(due.resident())
                 .filter(resident -> !resident.isErased())
                 .flatMap(resident -> conversations.withoutMessage(
-                        resident, "transcript|" + UUID.randomUUID(), (present, state) -> contextOf(
-                                        present, state, due, words)
+                        resident,
+                        "transcript|" + UUID.randomUUID(),
+                        (present, state) -> contextOf(present, state, due, words)
                                 .flatMap(context -> inTurn(context, due, words))
                                 .defaultIfEmpty(state)))
                 .flatMap(done -> done

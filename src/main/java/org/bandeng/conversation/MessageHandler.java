@@ -100,8 +100,9 @@ public class MessageHandler {
                         || result.reply().isEmpty()
                         || !(context.subjects().tickets() || context.isInDialog())
                 ? Mono.just(result)
-                : situations.load(context).map(situation -> new EmergencyReplies(situation, "", context)
-                        .applyTo(result));
+                : situations
+                        .load(context)
+                        .map(situation -> new EmergencyReplies(situation, "", context).applyTo(result));
     }
 
     Mono<TurnResult> carryOut(Plan plan, MessageContext given) {
@@ -209,12 +210,14 @@ public class MessageHandler {
         return features.handlePicture(situation, context)
                 .switchIfEmpty(Mono.defer(() -> context.isInDialog()
                         ? handover.unlessTakenOver(context, () -> dialogs.runTurn(context, picture))
-                        : handover.unlessStaff(context, () -> workPhoto(situation, context)
-                                .map(command -> List.of(Interpretation.exact(command)))
-                                .defaultIfEmpty(ExactTicketCommands.picture(situation))
-                                .flatMap(readings -> readings.isEmpty()
-                                        ? dialogs.runEvent("stray-picture", context)
-                                        : executor.execute(Plan.of(situation, wordless, readings), context)))));
+                        : handover.unlessStaff(
+                                context,
+                                () -> workPhoto(situation, context)
+                                        .map(command -> List.of(Interpretation.exact(command)))
+                                        .defaultIfEmpty(ExactTicketCommands.picture(situation))
+                                        .flatMap(readings -> readings.isEmpty()
+                                                ? dialogs.runEvent("stray-picture", context)
+                                                : executor.execute(Plan.of(situation, wordless, readings), context)))));
     }
 
     private Mono<Command> workPhoto(Situation situation, MessageContext context) {

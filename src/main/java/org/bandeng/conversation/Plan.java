@@ -86,11 +86,12 @@ public record Plan(
     /** Returns the decision that will most likely run. Few messages turn out to be about an earlier topic, an activity or a task. */
     public Decision likely() {
         return decisions().stream()
-                .filter(decision -> decision.each(GeneralCommand.Feature.class).noneMatch(feature -> List.of(
-                                GeneralCommand.Feature.EARLIER_TOPIC,
-                                GeneralCommand.Feature.OWN_PLACE,
-                                GeneralCommand.Feature.OWN_TASK)
-                        .contains(feature.name())))
+                .filter(decision -> decision.each(GeneralCommand.Feature.class)
+                        .noneMatch(feature -> List.of(
+                                        GeneralCommand.Feature.EARLIER_TOPIC,
+                                        GeneralCommand.Feature.OWN_PLACE,
+                                        GeneralCommand.Feature.OWN_TASK)
+                                .contains(feature.name())))
                 .findFirst()
                 .orElseThrow();
     }

@@ -44,11 +44,13 @@ class SituationLoader {
 
     private Mono<Situation> load(MessageContext context, boolean withStaff) {
         // One after the other, because a transaction has one connection.
-        return tickets.ticketsOf(context).flatMap(known -> featureQuestions
-                .of(context, lastOtherQuestion(context, withStaff, known))
-                .flatMap(asked -> handover.isTakenOver(context).flatMap(takenOver -> isConfirmable(context)
-                        .map(confirmable -> new Situations(context, clock.instant())
-                                .of(withStaff, known, asked, !takenOver, confirmable)))));
+        return tickets.ticketsOf(context)
+                .flatMap(known -> featureQuestions
+                        .of(context, lastOtherQuestion(context, withStaff, known))
+                        .flatMap(asked -> handover.isTakenOver(context)
+                                .flatMap(takenOver -> isConfirmable(context)
+                                        .map(confirmable -> new Situations(context, clock.instant())
+                                                .of(withStaff, known, asked, !takenOver, confirmable)))));
     }
 
     /** A survey, a list of tickets or a question from staff may be newer than a feature's question. */

@@ -87,8 +87,9 @@ class SubscriptionEventHandler {
     }
 
     private static Optional<Place> placeOf(String scene, MessageContext context) {
-        return PlaceId.ofScene(scene).flatMap(context.directory()::place).filter(place -> !context.directory()
-                .isRetired(place));
+        return PlaceId.ofScene(scene)
+                .flatMap(context.directory()::place)
+                .filter(place -> !context.directory().isRetired(place));
     }
 
     /** Storing the event has ended the subscription, unless the resident has subscribed or written since it happened. */

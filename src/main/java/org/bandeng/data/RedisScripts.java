@@ -75,11 +75,11 @@ public class RedisScripts {
     /** Stores a value unless the key has one. Returns whether the key now holds this value. */
     public Mono<Boolean> claim(String key, byte[] value, Duration timeToLive) {
         byte[] name = bytes(key);
-        return commands.flatMap(redis -> Mono.fromCompletionStage(
-                redis.set(name, value, SetArgs.Builder.nx().px(timeToLive))
-                        .thenCompose(stored -> stored != null
-                                ? CompletableFuture.completedStage(true)
-                                : redis.get(name).thenApply(earlier -> Arrays.equals(earlier, value)))));
+        return commands.flatMap(redis -> Mono.fromCompletionStage(redis.set(
+                        name, value, SetArgs.Builder.nx().px(timeToLive))
+                .thenCompose(stored -> stored != null
+                        ? CompletableFuture.completedStage(true)
+                        : redis.get(name).thenApply(earlier -> Arrays.equals(earlier, value)))));
     }
 
     private <T> Mono<T> run(RedisScript<?> script, ScriptOutputType type, List<String> keys, List<String> arguments) {

@@ -53,8 +53,8 @@ public final class UnitOfWork {
 
     /** Returns what the caller's unit remembers in a class of the caller's; empty unless a unit is collecting. */
     public static <T> Mono<T> memory(Class<T> type, Supplier<T> blank) {
-        return Mono.deferContextual(context -> Mono.justOrEmpty(
-                collecting(context).map(unit -> type.cast(unit.memory.computeIfAbsent(type, key -> blank.get())))));
+        return Mono.deferContextual(context -> Mono.justOrEmpty(collecting(context)
+                .map(unit -> type.cast(unit.memory.computeIfAbsent(type, key -> blank.get())))));
     }
 
     /** Has the caller's unit remember a value under its class. */
@@ -73,8 +73,8 @@ public final class UnitOfWork {
 
     /** Returns the rows that wait for a statement; empty unless a unit is collecting. */
     public static <R extends Record> Mono<List<R>> waiting(Write<R> write) {
-        return Mono.deferContextual(
-                context -> Mono.justOrEmpty(collecting(context).map(unit -> unit.changes.stream()
+        return Mono.deferContextual(context -> Mono.justOrEmpty(collecting(context)
+                .map(unit -> unit.changes.stream()
                         .filter(change -> change.write().equals(write))
                         .map(change -> write.type.cast(change.row()))
                         .toList())));

@@ -61,9 +61,10 @@ public class UnitsOfWork {
                         .map(unit -> {
                             unit.changes.add(new WritePlan.Change(last, row));
                             return commits.add(unit)
-                                    .onErrorResume(UnitsOfWork::isRefused, refused -> UnitOfWork.withoutFlush(
-                                                    store(List.of(unit)))
-                                            .mapNotNull(alone -> alone.get(unit)))
+                                    .onErrorResume(
+                                            UnitsOfWork::isRefused,
+                                            refused -> UnitOfWork.withoutFlush(store(List.of(unit)))
+                                                    .mapNotNull(alone -> alone.get(unit)))
                                     .onErrorMap(UnitsOfWork::notStored)
                                     .doOnNext(outcome -> unit.changes.clear());
                         })

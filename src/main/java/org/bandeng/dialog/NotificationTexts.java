@@ -149,8 +149,9 @@ public final class NotificationTexts {
                 .lines()
                 .map(Template::new)
                 .filter(line -> line.names().isEmpty()
-                        || line.names().stream().anyMatch(blank -> !values.getOrDefault(blank, "")
-                                .isEmpty()))
+                        || line.names().stream()
+                                .anyMatch(
+                                        blank -> !values.getOrDefault(blank, "").isEmpty()))
                 .map(line -> line.fill(blank -> values.getOrDefault(blank, "")))
                 .collect(Collectors.joining("\n"));
         return tidy(lines);

@@ -9,17 +9,20 @@ public record QuestionIds(Scripts scripts, ConversationState state) {
 
     /** Returns the id of the waiting question; empty if no dialog is open. */
     public Optional<String> waiting() {
-        return Optional.ofNullable(state.top()).flatMap(top -> scripts.of(top)
-                .filter(script -> top.at() < script.steps().size())
-                .map(script -> prefix(top, top.at()) + subject(script, top).hashCode()));
+        return Optional.ofNullable(state.top())
+                .flatMap(top -> scripts.of(top)
+                        .filter(script -> top.at() < script.steps().size())
+                        .map(script ->
+                                prefix(top, top.at()) + subject(script, top).hashCode()));
     }
 
     /** Returns whether an open dialog has the answer to a question. */
     public boolean isAnswered(String id) {
         return state.stack().stream()
-                .anyMatch(frame -> scripts.of(frame).stream().anyMatch(script -> frame.answered().stream()
-                        .anyMatch(at -> id.startsWith(prefix(frame, at))
-                                && frame.answers().containsKey(script.nameOf(at)))));
+                .anyMatch(frame -> scripts.of(frame).stream()
+                        .anyMatch(script -> frame.answered().stream()
+                                .anyMatch(at -> id.startsWith(prefix(frame, at))
+                                        && frame.answers().containsKey(script.nameOf(at)))));
     }
 
     private static String prefix(DialogFrame frame, int step) {

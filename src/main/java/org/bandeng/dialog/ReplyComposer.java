@@ -66,12 +66,11 @@ public record ReplyComposer(NotificationTexts texts, PushRights rights) {
         }
         List<ReplyPart> kept = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
-            boolean stays =
-                    switch (parts.get(i).kind()) {
-                        case LEAD_IN, QUESTION -> i >= leadIn && i <= question;
-                        case LINKS -> i == last(Kind.LINKS, parts);
-                        default -> true;
-                    };
+            boolean stays = switch (parts.get(i).kind()) {
+                case LEAD_IN, QUESTION -> i >= leadIn && i <= question;
+                case LINKS -> i == last(Kind.LINKS, parts);
+                default -> true;
+            };
             if (stays) {
                 kept.add(parts.get(i));
             }

@@ -80,9 +80,10 @@ public final class Scripts {
 
     /** Finds the target script of a step. Falls back to a deleted script, because older revisions may still refer to it. */
     Optional<Script> target(String name) {
-        return named(name).or(() -> older.values().stream()
-                .filter(script -> script.name().equals(name))
-                .reduce((earlier, later) -> later));
+        return named(name)
+                .or(() -> older.values().stream()
+                        .filter(script -> script.name().equals(name))
+                        .reduce((earlier, later) -> later));
     }
 
     /** Finds the revision that a dialog started with, or the current one if that is unavailable. */

@@ -38,9 +38,10 @@ public class ConversationAccess {
         if (visibility.scope().isUnrestricted()) {
             return Mono.just(new Part(id -> true, true));
         }
-        return transcript.linkedMessages(resident, MESSAGES).collectList().flatMap(messages -> ticketsOf(
-                        resident, messages)
-                .map(found -> {
+        return transcript
+                .linkedMessages(resident, MESSAGES)
+                .collectList()
+                .flatMap(messages -> ticketsOf(resident, messages).map(found -> {
                     ConversationVisibility rule = new ConversationVisibility(visibility, found);
                     Set<Long> visible = rule.visibleAmong(messages);
                     return new Part(

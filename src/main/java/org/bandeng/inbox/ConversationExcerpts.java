@@ -68,12 +68,14 @@ class ConversationExcerpts {
                 .flatMap(secret -> secret
                         ? ValidationException.<TicketVisibility>error("assistant-confidential")
                         : access.visibilityOf(user))
-                .flatMap(visibility -> lines(resident, visibility).flatMap(lines -> tickets.reportedBy(
-                                resident, MAX_TICKETS)
-                        .filter(visibility::covers)
-                        .map(this::facts)
-                        .collectList()
-                        .zipWith(contacts.nameOf(resident), (facts, name) -> new Selection(lines, facts, name))));
+                .flatMap(visibility -> lines(resident, visibility)
+                        .flatMap(lines -> tickets.reportedBy(resident, MAX_TICKETS)
+                                .filter(visibility::covers)
+                                .map(this::facts)
+                                .collectList()
+                                .zipWith(
+                                        contacts.nameOf(resident),
+                                        (facts, name) -> new Selection(lines, facts, name))));
     }
 
     private boolean isConfidential(String name) {
@@ -97,9 +99,12 @@ class ConversationExcerpts {
                         && !line.text().isBlank())
                 .takeLast(MAX_LINES)
                 .collectList()
-                .zipWith(transcript.typedByStaff(resident, SEARCHED_LINES), (lines, typed) -> lines.stream()
-                        .map(line -> new Line(line.author(), Markup.strip(typed.getOrDefault(line.id(), line.text()))))
-                        .toList())
+                .zipWith(
+                        transcript.typedByStaff(resident, SEARCHED_LINES),
+                        (lines, typed) -> lines.stream()
+                                .map(line -> new Line(
+                                        line.author(), Markup.strip(typed.getOrDefault(line.id(), line.text()))))
+                                .toList())
                 .doOnNext(lines -> ValidationException.require(!lines.isEmpty(), "assistant-nothing", ""));
     }
 

@@ -60,11 +60,12 @@ public class CorrectionOptions {
     /** Finds the full place names that contain every word of the text. */
     public Mono<List<String>> placesLike(String text) {
         String[] words = text.strip().split("\\s+");
-        return places.directory().map(directory -> directory.places().stream()
-                .map(Place::fullName)
-                .filter(name -> List.of(words).stream().allMatch(name::contains))
-                .limit(MAX_PLACES)
-                .toList());
+        return places.directory()
+                .map(directory -> directory.places().stream()
+                        .map(Place::fullName)
+                        .filter(name -> List.of(words).stream().allMatch(name::contains))
+                        .limit(MAX_PLACES)
+                        .toList());
     }
 
     /** Finds the place with this full name. */
@@ -80,10 +81,12 @@ public class CorrectionOptions {
      * or several.
      */
     public Mono<Place> resolvePlace(String words) {
-        return place(words).switchIfEmpty(Mono.defer(() -> places.directory().flatMap(directory -> {
-            List<Place> read = dialogs.release().placeIn(words, directory).places();
-            return read.size() == 1 ? Mono.just(read.get(0)) : Mono.empty();
-        })));
+        return place(words)
+                .switchIfEmpty(Mono.defer(() -> places.directory().flatMap(directory -> {
+                    List<Place> read =
+                            dialogs.release().placeIn(words, directory).places();
+                    return read.size() == 1 ? Mono.just(read.get(0)) : Mono.empty();
+                })));
     }
 
     /** Returns the room that a typed place ends with, such as 101 in 2号楼2单元101; empty if it has none. */

@@ -30,8 +30,9 @@ public class LearnedTurnList {
                         .flatMapIterable(all -> all)
                         .filterWhen(each -> access.isMessageVisible(visibility, each.resident(), each.message())))
                 .collectList()
-                .flatMapMany(visible -> staff.names().flatMapIterable(names -> visible.stream()
-                        .map(each -> new Row(each, names.getOrDefault(each.staff(), ""), times.show(each.at())))
-                        .toList()));
+                .flatMapMany(visible -> staff.names()
+                        .flatMapIterable(names -> visible.stream()
+                                .map(each -> new Row(each, names.getOrDefault(each.staff(), ""), times.show(each.at())))
+                                .toList()));
     }
 }

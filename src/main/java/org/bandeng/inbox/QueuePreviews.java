@@ -50,9 +50,10 @@ public class QueuePreviews {
                 .filter(row -> !row.reporter().isEmpty())
                 .map(row -> new ResidentId(row.residentId()))
                 .toList();
-        return callers.hiddenAmong(named, visibility).map(hidden -> rows.stream()
-                .map(row -> hidden.contains(new ResidentId(row.residentId())) ? row.withReporter("") : row)
-                .toList());
+        return callers.hiddenAmong(named, visibility)
+                .map(hidden -> rows.stream()
+                        .map(row -> hidden.contains(new ResidentId(row.residentId())) ? row.withReporter("") : row)
+                        .toList());
     }
 
     /** The name on a contact card comes first, as on the resident's page. */
@@ -64,11 +65,13 @@ public class QueuePreviews {
         if (nameless.isEmpty()) {
             return Mono.just(rows);
         }
-        return households.registeredNames(nameless, visibility.scope()).map(names -> rows.stream()
-                .map(row -> row.reporter().isEmpty()
-                        ? row.withReporter(names.getOrDefault(new ResidentId(row.residentId()), ""))
-                        : row)
-                .toList());
+        return households
+                .registeredNames(nameless, visibility.scope())
+                .map(names -> rows.stream()
+                        .map(row -> row.reporter().isEmpty()
+                                ? row.withReporter(names.getOrDefault(new ResidentId(row.residentId()), ""))
+                                : row)
+                        .toList());
     }
 
     private Mono<List<QueueEntry>> withTickets(TicketVisibility visibility, List<QueueEntry> rows) {

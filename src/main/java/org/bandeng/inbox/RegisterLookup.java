@@ -58,10 +58,12 @@ public class RegisterLookup {
                     .map(all -> all.get(0))
                     .map(only -> new Home(only.household, only.address, Household.Evidence.PHONE, only.name()));
         }
-        return households.homeOf(resident, visibility.scope()).flatMap(home -> auditedAddress(home)
-                .zipWith(
-                        Mono.justOrEmpty(home.linkOf(resident.id())),
-                        (address, link) -> new Home(home, address, link.evidence(), link.registeredName())));
+        return households
+                .homeOf(resident, visibility.scope())
+                .flatMap(home -> auditedAddress(home)
+                        .zipWith(
+                                Mono.justOrEmpty(home.linkOf(resident.id())),
+                                (address, link) -> new Home(home, address, link.evidence(), link.registeredName())));
     }
 
     /** Finds a caller's flats by their whole number, or else by their whole name. Both may be empty. */
@@ -80,8 +82,11 @@ public class RegisterLookup {
     public Flux<Match> find(Set<SearchKey> keys, Scope scope) {
         return keys.isEmpty()
                 ? Flux.empty()
-                : households.with(keys, scope).take(MAX_FLATS).concatMap(home -> auditedAddress(home)
-                        .map(address -> new Match(home, address, home.occupantsWith(keys))));
+                : households
+                        .with(keys, scope)
+                        .take(MAX_FLATS)
+                        .concatMap(home -> auditedAddress(home)
+                                .map(address -> new Match(home, address, home.occupantsWith(keys))));
     }
 
     /** Spring Security puts the exchange into the context of each request. */

@@ -98,10 +98,12 @@ public class UnansweredQuestions {
         return enquiries
                 .notesOn(ids)
                 .collectMultimap(Note::ticketId)
-                .zipWith(transcript.lastTypedOn(ids), (notes, messages) -> tickets.stream()
-                        .flatMap(ticket -> questionsOn(
-                                ticket, notes.getOrDefault(ticket.id().value(), List.of()), messages))
-                        .toList());
+                .zipWith(
+                        transcript.lastTypedOn(ids),
+                        (notes, messages) -> tickets.stream()
+                                .flatMap(ticket -> questionsOn(
+                                        ticket, notes.getOrDefault(ticket.id().value(), List.of()), messages))
+                                .toList());
     }
 
     /** A second question joins the open enquiry as a note. The reply is offered for both, and staff see whether it fits. */

@@ -36,8 +36,11 @@ record CategoryVote(Scripts scripts, Understanding understanding) {
         }
         Map<String, Double> sums = new HashMap<>();
         votes(sentences.get(0)).forEach((name, vote) -> sums.put(name, FIRST_WEIGHT * vote));
-        sentences.stream().limit(MAX_SENTENCES).skip(1).forEach(later -> votes(later)
-                .forEach((name, vote) -> sums.merge(name, weightOf(name) * vote, Double::sum)));
+        sentences.stream()
+                .limit(MAX_SENTENCES)
+                .skip(1)
+                .forEach(later ->
+                        votes(later).forEach((name, vote) -> sums.merge(name, weightOf(name) * vote, Double::sum)));
         return scripts.reportScripts().stream()
                 .filter(script -> !script.answersQuestions() && sums.getOrDefault(script.name(), 0.0) >= least)
                 .max(Comparator.comparingDouble(script -> sums.getOrDefault(script.name(), 0.0)));

@@ -152,8 +152,9 @@ public record OptionReader(ChatQuestion question, Recency recency) {
         for (int i = pauses.size() - 1; i >= 0; i--) {
             String before = text.substring(0, pauses.get(i).start());
             String after = text.substring(pauses.get(i).end());
-            Optional<Match> match = commented(before, after).or(() -> commented(after, before)
-                    .filter(found -> has(STANCE, after) || (has(CHOOSES, after) && !has(CONDITION, before))));
+            Optional<Match> match = commented(before, after)
+                    .or(() -> commented(after, before)
+                            .filter(found -> has(STANCE, after) || (has(CHOOSES, after) && !has(CONDITION, before))));
             if (match.isPresent()) {
                 return match;
             }
@@ -206,8 +207,9 @@ public record OptionReader(ChatQuestion question, Recency recency) {
             return exact.filter(value -> recency != Recency.EARLIER);
         }
         if (recency == Recency.EARLIER) {
-            return exact.filter(value -> words.length() > 3).or(() -> inOwnWords(words)
-                    .filter(value -> has(STANCE, words) && !core(words).isEmpty()));
+            return exact.filter(value -> words.length() > 3)
+                    .or(() -> inOwnWords(words)
+                            .filter(value -> has(STANCE, words) && !core(words).isEmpty()));
         }
         if (question.followUp() && YesNo.fitsAnyQuestion(words)) {
             return exact;
@@ -304,11 +306,12 @@ public record OptionReader(ChatQuestion question, Recency recency) {
     }
     /** In 周一三五 the numerals are days, and no positions in the list. */
     private static String withWeekdaysApart(String text) {
-        return WEEKDAYS.matcher(text).replaceAll(days -> days.group()
-                .replaceAll("[^一二三四五六日天]", "")
-                .chars()
-                .mapToObj(day -> "周" + (char) day)
-                .collect(Collectors.joining("、")));
+        return WEEKDAYS.matcher(text)
+                .replaceAll(days -> days.group()
+                        .replaceAll("[^一二三四五六日天]", "")
+                        .chars()
+                        .mapToObj(day -> "周" + (char) day)
+                        .collect(Collectors.joining("、")));
     }
 
     /** Splits where a verdict ends, or where it begins if the resident puts verdicts first. */

@@ -83,9 +83,11 @@ public enum QuestionForms {
         try (InputStream file = new ClassPathResource("understanding/question-forms.yaml").getInputStream()) {
             Map<String, List<String>> lists = new Yaml().load(file);
             return lists.entrySet().stream()
-                    .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, list -> list.getValue().stream()
-                            .map(TextPattern::compile)
-                            .toList()));
+                    .collect(Collectors.toUnmodifiableMap(
+                            Map.Entry::getKey,
+                            list -> list.getValue().stream()
+                                    .map(TextPattern::compile)
+                                    .toList()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

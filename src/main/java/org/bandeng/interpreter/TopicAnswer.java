@@ -120,8 +120,9 @@ public record TopicAnswer(OptionReader reader, String text) {
     private Optional<ChatQuestion.Option> favouredIn(String clause) {
         // 木头的太贵 names an option only to object to it.
         boolean objects = AnswerPatterns.describesProblem(clause) || clause.contains("太");
-        return namedIn(clause).or(() -> pointedAt(clause)
-                .filter(option -> !objects && OptionReader.negates(clause) == OptionReader.isNegative(option)));
+        return namedIn(clause)
+                .or(() -> pointedAt(clause)
+                        .filter(option -> !objects && OptionReader.negates(clause) == OptionReader.isNegative(option)));
     }
 
     /** Returns whether the words say 同意, 反对 or the like. */

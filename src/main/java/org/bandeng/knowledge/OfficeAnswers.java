@@ -116,9 +116,10 @@ public record OfficeAnswers(OfficeSettings office, DialogRelease release, LocalD
             case ADDRESS ->
                 known(asked.address()).map(text -> say("answer-address", Map.of("name", name, "text", text)));
             case HOURS ->
-                calendarOf(asked).flatMap(calendar -> new OpeningHours(
-                                name, calendar, release.calendar(), now, release.notices())
-                        .answer(question));
+                calendarOf(asked)
+                        .flatMap(
+                                calendar -> new OpeningHours(name, calendar, release.calendar(), now, release.notices())
+                                        .answer(question));
         };
     }
 

@@ -93,14 +93,13 @@ class BenchActionExecutor implements DialogActionExecutor {
                     .flatMap(poll -> vote(bench.words(), poll, context))
                     .defaultIfEmpty(Map.of(RESULT, "closed"));
         }
-        Mono<String> result =
-                switch (bench.deed()) {
-                    case "support" -> support(topic, context);
-                    case "withdraw" -> done(FormerTopicCommands.WITHDRAW, id, "", context);
-                    case "rate" -> done("topic-rating", id, bench.choice(), context);
-                    case "remark" -> done("topic-comment", id, bench.words(), context);
-                    default -> polls.openOf(id).map(poll -> "ok").defaultIfEmpty("closed");
-                };
+        Mono<String> result = switch (bench.deed()) {
+            case "support" -> support(topic, context);
+            case "withdraw" -> done(FormerTopicCommands.WITHDRAW, id, "", context);
+            case "rate" -> done("topic-rating", id, bench.choice(), context);
+            case "remark" -> done("topic-comment", id, bench.words(), context);
+            default -> polls.openOf(id).map(poll -> "ok").defaultIfEmpty("closed");
+        };
         return result.map(code -> Map.of(RESULT, code));
     }
 

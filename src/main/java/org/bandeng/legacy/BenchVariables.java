@@ -31,21 +31,22 @@ class BenchVariables {
 
     /** Only its proposer reads the title of a proposal, because it is not public before staff have read it. */
     Mono<Map<String, String>> of(long id, ResidentId reader) {
-        return topics.find(id).flatMap(topic -> Mono.zip(
-                        participants.find(id, reader).hasElement(),
-                        topics.entries(id, TopicEntry.Kind.FOR).count(),
-                        polls.openOf(id).map(poll -> of(topic, poll)).defaultIfEmpty(Map.of()))
-                .map(found -> {
-                    boolean shown = topic.isPublic() || found.getT1();
-                    Map<String, String> values = new HashMap<>(found.getT3());
-                    values.put("topic.number", String.valueOf(id));
-                    values.put("topic.title", shown ? topic.title() : String.valueOf(id));
-                    values.put("topic.forum", notices.forums().nameOf(topic.forum()));
-                    values.put("topic.line", shown ? line(topic) : "");
-                    values.put("topic.supports", String.valueOf(found.getT2()));
-                    values.put("topic.missing", "0");
-                    return values;
-                }));
+        return topics.find(id)
+                .flatMap(topic -> Mono.zip(
+                                participants.find(id, reader).hasElement(),
+                                topics.entries(id, TopicEntry.Kind.FOR).count(),
+                                polls.openOf(id).map(poll -> of(topic, poll)).defaultIfEmpty(Map.of()))
+                        .map(found -> {
+                            boolean shown = topic.isPublic() || found.getT1();
+                            Map<String, String> values = new HashMap<>(found.getT3());
+                            values.put("topic.number", String.valueOf(id));
+                            values.put("topic.title", shown ? topic.title() : String.valueOf(id));
+                            values.put("topic.forum", notices.forums().nameOf(topic.forum()));
+                            values.put("topic.line", shown ? line(topic) : "");
+                            values.put("topic.supports", String.valueOf(found.getT2()));
+                            values.put("topic.missing", "0");
+                            return values;
+                        }));
     }
 
     private Map<String, String> of(Topic topic, Poll poll) {

@@ -54,10 +54,12 @@ public class FormerBallots implements PollListener, JobHandler {
 
     @Override
     public Map<String, LongFunction<Mono<Void>>> jobs() {
-        return Map.of(COUNT, id -> polls.find(id)
-                .filterWhen(poll -> topics.find(poll.topicId()).map(Topic::isActive))
-                .flatMap(polls::tally)
-                .flatMap(tally -> kindOf(id).flatMap(kind -> conclude(tally, kind))));
+        return Map.of(
+                COUNT,
+                id -> polls.find(id)
+                        .filterWhen(poll -> topics.find(poll.topicId()).map(Topic::isActive))
+                        .flatMap(polls::tally)
+                        .flatMap(tally -> kindOf(id).flatMap(kind -> conclude(tally, kind))));
     }
 
     private Mono<String> kindOf(long poll) {

@@ -83,10 +83,11 @@ class FormerMeetingCommands implements ChatFeature {
     }
 
     private Mono<Meeting> chaired(MessageContext context) {
-        return staff.findByResident(context.sender()).flatMap(chair -> topics.meetingToday()
-                .filter(topic -> chair.id().equals(topic.chairId()))
-                .next()
-                .map(topic -> new Meeting(topic, chair)));
+        return staff.findByResident(context.sender())
+                .flatMap(chair -> topics.meetingToday()
+                        .filter(topic -> chair.id().equals(topic.chairId()))
+                        .next()
+                        .map(topic -> new Meeting(topic, chair)));
     }
 
     /** Nothing of a mediation may become a ticket or a public topic, so there every line is only dictated. */

@@ -73,27 +73,36 @@ class FormerReplies implements CommandAlias {
                 lookUp("我?(?:投票|表决)(?:" + GAP + "*议题)?" + NUMBERED, said -> calls.vote(said.number(), said.words)),
                 lookUp("[看填答]?问卷" + NUMBERED, said -> calls.answerQuestionnaire(said.key, said.words)),
                 fixed("我?也?附议(?:" + GAP + "*议题)?" + NUMBERED, said -> call(SupportCommand.NAME, said.number(), "", "")),
-                lookUp("(?:我[要想]?)?报名(?:参加)?(?:活动)?" + NUMBERED, said -> calls.signUp(said.key, said.words)
-                        .defaultIfEmpty(OUTDATED)),
+                lookUp(
+                        "(?:我[要想]?)?报名(?:参加)?(?:活动)?" + NUMBERED,
+                        said -> calls.signUp(said.key, said.words).defaultIfEmpty(OUTDATED)),
                 fixed("(?:我[要想])?(?:取消|不)报名了?(?:活动)?" + NUMBERED, said -> call("activity-cancel", 0, said.key, "")),
-                lookUp("(?:我[来要])?签到" + NUMBERED, said -> references
-                        .find(SIGN_IN, said.key)
-                        .flatMap(number -> calls.signIn(String.valueOf(number)))
-                        .defaultIfEmpty(OUTDATED)),
+                lookUp(
+                        "(?:我[来要])?签到" + NUMBERED,
+                        said -> references
+                                .find(SIGN_IN, said.key)
+                                .flatMap(number -> calls.signIn(String.valueOf(number)))
+                                .defaultIfEmpty(OUTDATED)),
                 lookUp("(?:我[要想])?换班" + NUMBERED, said -> on(SHIFT, said.key, DutyService.REMINDER, "2")),
                 lookUp("(?:我来)?接班" + NUMBERED, said -> on(SHIFT, said.key, DutyService.SWAP, "1")),
                 fixed("做完了?" + NUMBERED, said -> attempt(VolunteerService.TASK, said.number(), "1", said.words)),
-                lookUp("(?:我[来要想])?监督(?:工程|施工)?" + NUMBERED, said -> references
-                        .find(WORKS, said.key)
-                        .map(works -> call("volunteer-skills", 0, WATCHING, ""))),
-                lookUp("参加协商" + GAP + "*([A-Za-z0-9]{4}-?[A-Za-z0-9]{4})", said -> references
-                        .invitation(said.key)
-                        .defaultIfEmpty(said.key)
-                        .map(code -> call("negotiation", 0, code, ""))),
-                lookUp("不同意协商" + NUMBERED, said -> references
-                        .find(TERMS, said.key)
-                        .map(terms -> call(NegotiationService.TERMS, terms, "2", said.words))
-                        .defaultIfEmpty(OUTDATED)),
+                lookUp(
+                        "(?:我[来要想])?监督(?:工程|施工)?" + NUMBERED,
+                        said -> references
+                                .find(WORKS, said.key)
+                                .map(works -> call("volunteer-skills", 0, WATCHING, ""))),
+                lookUp(
+                        "参加协商" + GAP + "*([A-Za-z0-9]{4}-?[A-Za-z0-9]{4})",
+                        said -> references
+                                .invitation(said.key)
+                                .defaultIfEmpty(said.key)
+                                .map(code -> call("negotiation", 0, code, ""))),
+                lookUp(
+                        "不同意协商" + NUMBERED,
+                        said -> references
+                                .find(TERMS, said.key)
+                                .map(terms -> call(NegotiationService.TERMS, terms, "2", said.words))
+                                .defaultIfEmpty(OUTDATED)),
                 lookUp(
                         "(?:陈述|诉求|提出)[\\s:：]++(?:([0-9]{3,6})" + GAP + "++)?(.{1,300})",
                         said -> calls.state(said.key, said.words, said.context)),
@@ -102,10 +111,12 @@ class FormerReplies implements CommandAlias {
                         "交办(?:" + GAP + "*议题)?" + NUMBERED,
                         said -> call(FormerTopicCommands.HAND_OUT, said.number(), said.words, "")),
                 fixed("[请叫找问]能人" + NUMBERED, said -> call(VolunteerCallCommand.NAME, said.number(), said.words, "")),
-                lookUp("我?(?:不监督了?|退出监督|取消监督)" + PERHAPS_NUMBERED, said -> references
-                        .find(WORKS, said.key)
-                        .defaultIfEmpty(said.number())
-                        .map(works -> call(FormerWorksCommands.UNWATCH, works, "", ""))));
+                lookUp(
+                        "我?(?:不监督了?|退出监督|取消监督)" + PERHAPS_NUMBERED,
+                        said -> references
+                                .find(WORKS, said.key)
+                                .defaultIfEmpty(said.number())
+                                .map(works -> call(FormerWorksCommands.UNWATCH, works, "", ""))));
     }
 
     private List<Form> taps() {
@@ -115,8 +126,9 @@ class FormerReplies implements CommandAlias {
                 fixed("topic:rate" + id, tap -> call("topic-rating", tap.number(), tap.words, "")),
                 fixed("topic:support" + id, tap -> call(SupportCommand.NAME, tap.number(), "", "")),
                 lookUp("canvass" + id, tap -> calls.answerQuestionnaire(tap.key, tap.words)),
-                lookUp("occasion:sign-up" + id, tap -> calls.signUp(tap.key, tap.words)
-                        .defaultIfEmpty(OUTDATED)),
+                lookUp(
+                        "occasion:sign-up" + id,
+                        tap -> calls.signUp(tap.key, tap.words).defaultIfEmpty(OUTDATED)),
                 fixed("occasion:rate" + id, tap -> call("activity-rating", tap.number(), tap.words, "")),
                 lookUp("duty:take" + id, tap -> on(SHIFT, tap.key, DutyService.SWAP, "1")),
                 lookUp(

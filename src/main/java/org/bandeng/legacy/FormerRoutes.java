@@ -62,15 +62,19 @@ class FormerRoutes {
         RouterFunctions.Builder routes = RouterFunctions.route();
         PAGES.forEach((former, present) -> routes.GET(former, request -> redirect(request, present)));
         FORMS.forEach((former, present) -> routes.POST(former, request -> redirect(request, present)));
-        routes.POST("/inbox/doorstep/" + ID, request -> references
-                .recipientOf(Long.parseLong(request.pathVariable("id")))
-                .map(resident -> "/inbox/residents/" + resident + "/home-visits/{id}")
-                .flatMap(target -> redirect(request, target))
-                .switchIfEmpty(ServerResponse.notFound().build()));
-        routes.POST("/inbox/tickets/" + ID + "/here", request -> references
-                .reporterOf(Long.parseLong(request.pathVariable("id")))
-                .flatMap(resident -> redirect(request, "/inbox/residents/" + resident + "/here"))
-                .switchIfEmpty(ServerResponse.notFound().build()));
+        routes.POST(
+                "/inbox/doorstep/" + ID,
+                request -> references
+                        .recipientOf(Long.parseLong(request.pathVariable("id")))
+                        .map(resident -> "/inbox/residents/" + resident + "/home-visits/{id}")
+                        .flatMap(target -> redirect(request, target))
+                        .switchIfEmpty(ServerResponse.notFound().build()));
+        routes.POST(
+                "/inbox/tickets/" + ID + "/here",
+                request -> references
+                        .reporterOf(Long.parseLong(request.pathVariable("id")))
+                        .flatMap(resident -> redirect(request, "/inbox/residents/" + resident + "/here"))
+                        .switchIfEmpty(ServerResponse.notFound().build()));
         return routes.GET(
                         "/inbox/agreements/" + ID,
                         renumbered(references, AGREEMENT, "/inbox/topics/%d", "/inbox/topics"))

@@ -65,17 +65,18 @@ class FormerTopicCommands implements ChatFeature {
 
     /** The words become a resolution, which is read and handed out like one of a meeting. */
     private Mono<Notice> handOut(Arguments arguments, MessageContext context) {
-        return staff.findByResident(context.sender()).flatMap(member -> topics.find(arguments.number())
-                .filter(topic -> !arguments.words().isBlank() && member.role() != StaffMember.Role.VIEWER)
-                .filterWhen(this::takesActionItems)
-                .filterWhen(topic -> member.id().equals(topic.convenorId())
-                        ? Mono.just(true)
-                        : responsibility.isResponsible(member, topic.placeId(), context.directory()))
-                .flatMap(topic -> topics.addEntry(topic.id(), TopicEntry.Kind.RESOLUTION, arguments.words())
-                        .then(meetings.resolutions(topic, member))
-                        .delayUntil(items -> service.decide(topic.id(), "", items, Actor.of(member))))
-                .map(items -> Notice.of("action-item-added").with("text", notices.line(items.get(0))))
-                .defaultIfEmpty(Notice.of("action-item-refused").with("number", arguments.number())));
+        return staff.findByResident(context.sender())
+                .flatMap(member -> topics.find(arguments.number())
+                        .filter(topic -> !arguments.words().isBlank() && member.role() != StaffMember.Role.VIEWER)
+                        .filterWhen(this::takesActionItems)
+                        .filterWhen(topic -> member.id().equals(topic.convenorId())
+                                ? Mono.just(true)
+                                : responsibility.isResponsible(member, topic.placeId(), context.directory()))
+                        .flatMap(topic -> topics.addEntry(topic.id(), TopicEntry.Kind.RESOLUTION, arguments.words())
+                                .then(meetings.resolutions(topic, member))
+                                .delayUntil(items -> service.decide(topic.id(), "", items, Actor.of(member))))
+                        .map(items -> Notice.of("action-item-added").with("text", notices.line(items.get(0))))
+                        .defaultIfEmpty(Notice.of("action-item-refused").with("number", arguments.number())));
     }
 
     /** Deciding would end a running meeting or poll, and hand out resolutions that wait for the convenor. */

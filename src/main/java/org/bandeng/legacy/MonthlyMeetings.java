@@ -44,14 +44,16 @@ public class MonthlyMeetings implements JobHandler {
 
     @Override
     public Map<String, LongFunction<Mono<Void>>> jobs() {
-        return Map.of(REPEAT, id -> references
-                .findText(MONTHLY, String.valueOf(id))
-                .map(stored -> stored.split(" ", 2))
-                .map(parts -> new Topic.Meeting(Instant.ofEpochSecond(Long.parseLong(parts[0])), parts[1]))
-                // The migration schedules this job at once.
-                .flatMap(last -> last.at().plus(OVER).isAfter(clock.instant())
-                        ? repeat(id, last)
-                        : topics.find(id).flatMap(topic -> planNext(topic, last))));
+        return Map.of(
+                REPEAT,
+                id -> references
+                        .findText(MONTHLY, String.valueOf(id))
+                        .map(stored -> stored.split(" ", 2))
+                        .map(parts -> new Topic.Meeting(Instant.ofEpochSecond(Long.parseLong(parts[0])), parts[1]))
+                        // The migration schedules this job at once.
+                        .flatMap(last -> last.at().plus(OVER).isAfter(clock.instant())
+                                ? repeat(id, last)
+                                : topics.find(id).flatMap(topic -> planNext(topic, last))));
     }
 
     private Mono<Void> planNext(Topic topic, Topic.Meeting last) {

@@ -63,9 +63,9 @@ public class VolunteerCallCommand implements ChatFeature {
         return volunteers
                 .confirmed(scope)
                 .filter(volunteer -> !skill.isEmpty() && volunteer.skills().contains(skill))
-                .filterWhen(
-                        volunteer -> volunteers.assignmentsOf(ticket.number()).all(asked -> !asked.residentId()
-                                .equals(volunteer.residentId())))
+                .filterWhen(volunteer -> volunteers
+                        .assignmentsOf(ticket.number())
+                        .all(asked -> !asked.residentId().equals(volunteer.residentId())))
                 .take(MOST_ASKED)
                 .collectList()
                 .filter(chosen -> !chosen.isEmpty())

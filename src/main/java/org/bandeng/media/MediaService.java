@@ -70,10 +70,11 @@ public class MediaService {
         if (format == null || bytes.length > MediaSource.MAX_BYTES) {
             return Mono.error(new UnsupportedMediaException());
         }
-        return photos.clean(bytes).flatMap(photo -> sql.queryFirst(Long.class, """
+        return photos.clean(bytes)
+                .flatMap(photo -> sql.queryFirst(Long.class, """
                         insert into media (resident_id, kind, status, due_at, created_at)
                         values ($1, 'image', 'pending', 'infinity', $2) returning id""", resident, clock.instant())
-                .flatMap(id -> save(id, MediaFormat.JPEG, photo).thenReturn(id)));
+                        .flatMap(id -> save(id, MediaFormat.JPEG, photo).thenReturn(id)));
     }
 
     /** Returns the resident whose conversation a media file belongs to; empty if it does not exist. */

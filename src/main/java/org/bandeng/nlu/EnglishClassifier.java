@@ -31,9 +31,11 @@ public final class EnglishClassifier {
 
     static Map<String, List<String>> hashed(Map<String, List<String>> examples) {
         return examples.entrySet().stream()
-                .collect(Collectors.toMap(label -> PREFIX + label.getKey(), label -> label.getValue().stream()
-                        .map(EnglishText::hashed)
-                        .toList()));
+                .collect(Collectors.toMap(
+                        label -> PREFIX + label.getKey(),
+                        label -> label.getValue().stream()
+                                .map(EnglishText::hashed)
+                                .toList()));
     }
 
     /** Returns the probability of each label. */

@@ -205,8 +205,10 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public Map<String, Double> categoriesByCharacters(String words) {
-        return analyses().english().map(model -> model.probabilities(words)).orElseGet(() -> analyses()
-                .probabilities(learned().characters(), words));
+        return analyses()
+                .english()
+                .map(model -> model.probabilities(words))
+                .orElseGet(() -> analyses().probabilities(learned().characters(), words));
     }
 
     @Override
@@ -233,9 +235,13 @@ public final class ExampleUnderstanding implements Understanding {
     /** The English reader has applied its own threshold, so what it finds is certain. */
     private EmergencyDetector.Danger danger(String words) {
         return analyses().isEnglish()
-                ? analyses().once(EnglishSigns.class, words, () -> EnglishSigns.in(words)
-                        .map(hazard -> new EmergencyDetector.Danger(hazard.kind(), 1))
-                        .orElse(EmergencyDetector.Danger.NONE))
+                ? analyses()
+                        .once(
+                                EnglishSigns.class,
+                                words,
+                                () -> EnglishSigns.in(words)
+                                        .map(hazard -> new EmergencyDetector.Danger(hazard.kind(), 1))
+                                        .orElse(EmergencyDetector.Danger.NONE))
                 : EmergencyDetector.shipped().detect(words, analyses());
     }
 
@@ -309,8 +315,12 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public String mask(String words, PlaceDirectory directory) {
-        return analyses().once(directory, List.of(words), () -> placeReader(directory)
-                .replaceNames(words, analyses().names()::of));
+        return analyses()
+                .once(
+                        directory,
+                        List.of(words),
+                        () -> placeReader(directory)
+                                .replaceNames(words, analyses().names()::of));
     }
 
     @Override

@@ -46,11 +46,13 @@ class LateMessages {
         if (!message.late()) {
             return Mono.just(message);
         }
-        return find(message.messageId()).flatMap(row -> check(row).map(now -> message.asNotice(now.name(), now.facts())
-                .withText(
-                        isFromEarlierDay(row) && RelativeDays.occurIn(now.text())
-                                ? withTime(now.text(), row.createdAt, false)
-                                : now.text())));
+        return find(message.messageId())
+                .flatMap(row -> check(row)
+                        .map(now -> message.asNotice(now.name(), now.facts())
+                                .withText(
+                                        isFromEarlierDay(row) && RelativeDays.occurIn(now.text())
+                                                ? withTime(now.text(), row.createdAt, false)
+                                                : now.text())));
     }
 
     /** Checks the messages whose delivery {@code d} meets a condition, in the order of a reply, until enough of them have passed. */

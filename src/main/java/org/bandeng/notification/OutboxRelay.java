@@ -80,8 +80,9 @@ public class OutboxRelay implements SmartLifecycle {
 
     /** Returns whether WeChat currently allows the named notification to a recipient. Its delivery can still fail. */
     public Mono<Boolean> canReach(ResidentId recipient, String notice) {
-        return messageQuota.statusOf(recipient).map(quota -> !quota.open(templates.routesFor(notice))
-                .isEmpty());
+        return messageQuota
+                .statusOf(recipient)
+                .map(quota -> !quota.open(templates.routesFor(notice)).isEmpty());
     }
 
     /** Shows the typing indicator to a resident whose reply is delayed. */

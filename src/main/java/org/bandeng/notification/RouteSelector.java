@@ -41,8 +41,10 @@ class RouteSelector {
                 .flatMap(busy -> busy
                         ? Mono.just(new OpenRoutes(
                                 List.of(), held("it waits until the resident's own matter is dealt with")))
-                        : messageQuota.statusOf(message.resident()).flatMap(quota -> reserves.of(message, quota)
-                                .map(reserve -> open(message, quota, reserve))));
+                        : messageQuota
+                                .statusOf(message.resident())
+                                .flatMap(quota ->
+                                        reserves.of(message, quota).map(reserve -> open(message, quota, reserve))));
     }
 
     /** Returns whether the notice of an urgent message has no template message that could carry it. */

@@ -30,9 +30,13 @@ public final class AccountCommands {
 
         @Command(description = "Sends menu.yaml to WeChat. Takes the settings of the server.")
         int publish(@Mixin SettingArguments settings) {
-            return run(startup, settings.forCommand("menu publish"), out, beans -> beans.getBean(AccountMenu.class)
-                    .publish()
-                    .thenReturn("The menu is published; phones show it within five minutes."));
+            return run(
+                    startup,
+                    settings.forCommand("menu publish"),
+                    out,
+                    beans -> beans.getBean(AccountMenu.class)
+                            .publish()
+                            .thenReturn("The menu is published; phones show it within five minutes."));
         }
     }
 
@@ -46,9 +50,13 @@ public final class AccountCommands {
 
         @Command(description = "Asks WeChat for the missing codes. Takes the settings of the server.")
         int make(@Mixin SettingArguments settings) {
-            return run(startup, settings.forCommand("qr make"), out, beans -> beans.getBean(PlaceQrCodes.class)
-                    .createMissing()
-                    .map(made -> made + " QR codes were made; print them at /inbox/qr."));
+            return run(
+                    startup,
+                    settings.forCommand("qr make"),
+                    out,
+                    beans -> beans.getBean(PlaceQrCodes.class)
+                            .createMissing()
+                            .map(made -> made + " QR codes were made; print them at /inbox/qr."));
         }
     }
 

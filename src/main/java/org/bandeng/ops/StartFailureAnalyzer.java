@@ -94,15 +94,18 @@ final class StartFailureAnalyzer implements FailureAnalyzer {
         return new BilingualText(
                         "%s Correct these rows of the files of bandeng.community.import and start again; nothing was taken in.",
                         "bandeng.community.import 指定的文件有误，没有导入任何内容。请改正以下各处后重新启动：%n%s")
-                .formatted(lines(failure, failure.mistakes().stream().map(each -> each.message()
-                        .inChinese())));
+                .formatted(lines(
+                        failure,
+                        failure.mistakes().stream().map(each -> each.message().inChinese())));
     }
 
     private static BilingualText scripts(ProblemsException failure) {
         return new BilingualText(
                         "%s Correct these places in the scripts and start again.", "对话脚本有误。请改正以下各处（文件:行:列）后重新启动：%n%s")
-                .formatted(lines(failure, failure.problems().stream().map(each -> each.translated(Locale.CHINA)
-                        .toString())));
+                .formatted(lines(
+                        failure,
+                        failure.problems().stream()
+                                .map(each -> each.translated(Locale.CHINA).toString())));
     }
 
     private static BilingualText lines(Throwable failure, Stream<String> chinese) {

@@ -86,12 +86,11 @@ public class OutageNotices {
     }
 
     private String whatHasEnded(Outage outage, OutageNews news, String note) {
-        String name =
-                switch (news) {
-                    case CANCELLED -> "outage-other-cancelled";
-                    case EXCLUDED, ELSEWHERE -> "outage-other-elsewhere";
-                    default -> "outage-other-ended";
-                };
+        String name = switch (news) {
+            case CANCELLED -> "outage-other-cancelled";
+            case EXCLUDED, ELSEWHERE -> "outage-other-elsewhere";
+            default -> "outage-other-ended";
+        };
         return text(notice(name, outage).with("note", note));
     }
 

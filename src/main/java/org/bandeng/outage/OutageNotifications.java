@@ -56,9 +56,10 @@ public class OutageNotifications {
 
     /** Returns whom an outage affects, and who has been told. */
     public Mono<OutageKnowledge> knowledgeOf(Outage outage) {
-        return places.directory().flatMap(directory -> receipts.of(OutageNews.NOTICES, List.of(outage.id()))
-                .collectList()
-                .flatMap(all -> knowledgeOf(outage, all, directory)));
+        return places.directory()
+                .flatMap(directory -> receipts.of(OutageNews.NOTICES, List.of(outage.id()))
+                        .collectList()
+                        .flatMap(all -> knowledgeOf(outage, all, directory)));
     }
 
     /**
@@ -228,8 +229,9 @@ public class OutageNotifications {
 
     /** Reads the enquiries last, so that a turn that has given a home and was answered with the notice is not seen by halves. */
     private Mono<OutageKnowledge> knowledgeOf(Outage outage, List<Receipt> written, PlaceDirectory directory) {
-        return audience.in(outage.terms().places(), directory).flatMap(affected -> outages.enquirers(outage.id())
-                .collectList()
-                .map(enquirers -> OutageKnowledge.of(outage, affected, written, enquirers)));
+        return audience.in(outage.terms().places(), directory)
+                .flatMap(affected -> outages.enquirers(outage.id())
+                        .collectList()
+                        .map(enquirers -> OutageKnowledge.of(outage, affected, written, enquirers)));
     }
 }

@@ -59,8 +59,8 @@ public class OutageService implements JobHandler {
                     .thenMany(Flux.defer(outages::current))
                     .filter(known -> known.terms().equals(valid))
                     .next()
-                    .switchIfEmpty(
-                            Mono.defer(() -> outages.insert(valid, title, notices.venue(valid, directory), organizer)
+                    .switchIfEmpty(Mono.defer(
+                            () -> outages.insert(valid, title, notices.venue(valid, directory), organizer)
                                     .delayUntil(outage -> publish(OutageNews.ANNOUNCED, outage))));
         });
     }
@@ -68,15 +68,17 @@ public class OutageService implements JobHandler {
     /** Replaces the places, times and description, also shortly after the end. Those who heard of the former ones are told too. */
     @Transactional
     public Mono<Outage> change(long id, Outage.Terms terms) {
-        return places.directory().flatMap(directory -> lock(id, outage -> outage.isChangeableAt(clock.instant()))
-                .flatMap(before -> {
-                    Outage.Terms valid = validated(terms, directory);
-                    require(valid.utility() == before.terms().utility(), "invalid", "utility");
-                    require(!valid.equals(before.terms()), "outage-unchanged", "");
-                    String note = notifications.text(notices.notice("outage-before", before));
-                    return outages.update(id, Activity.Status.OPEN, valid, notices.venue(valid, directory), note);
-                })
-                .delayUntil(outage -> publish(OutageNews.CHANGED, outage)));
+        return places.directory()
+                .flatMap(directory -> lock(id, outage -> outage.isChangeableAt(clock.instant()))
+                        .flatMap(before -> {
+                            Outage.Terms valid = validated(terms, directory);
+                            require(valid.utility() == before.terms().utility(), "invalid", "utility");
+                            require(!valid.equals(before.terms()), "outage-unchanged", "");
+                            String note = notifications.text(notices.notice("outage-before", before));
+                            return outages.update(
+                                    id, Activity.Status.OPEN, valid, notices.venue(valid, directory), note);
+                        })
+                        .delayUntil(outage -> publish(OutageNews.CHANGED, outage)));
     }
 
     /** Ends a running outage now, and tells those who know of it. */

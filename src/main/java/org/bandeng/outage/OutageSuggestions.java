@@ -55,10 +55,11 @@ public class OutageSuggestions {
                 .filter(ticket -> scope.contains(ticket.place()))
                 .collectList()
                 .filter(recent -> !recent.isEmpty())
-                .flatMapMany(recent -> places.directory().flatMapMany(directory -> outages.current()
-                        .filter(outage -> outage.stageAt(now) == Outage.Stage.RUNNING)
-                        .collectList()
-                        .flatMapMany(running -> suggest(recent, running, directory))));
+                .flatMapMany(recent -> places.directory()
+                        .flatMapMany(directory -> outages.current()
+                                .filter(outage -> outage.stageAt(now) == Outage.Stage.RUNNING)
+                                .collectList()
+                                .flatMapMany(running -> suggest(recent, running, directory))));
     }
 
     private Flux<Suggestion> suggest(List<Ticket> recent, List<Outage> running, PlaceDirectory directory) {

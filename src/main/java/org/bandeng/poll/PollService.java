@@ -78,9 +78,11 @@ public class PollService {
     }
     /** Takes a resident's vote, or changes their earlier one. Negative numbers reject options of a multiple choice. */
     public Mono<Vote> vote(long id, Resident resident, List<Integer> options) {
-        return places.directory().flatMap(directory -> polls.lock(id).flatMap(poll -> refusal(poll, resident, directory)
-                .flatMap(Vote::refused)
-                .switchIfEmpty(Mono.defer(() -> count(poll, resident, options, directory)))));
+        return places.directory()
+                .flatMap(directory -> polls.lock(id)
+                        .flatMap(poll -> refusal(poll, resident, directory)
+                                .flatMap(Vote::refused)
+                                .switchIfEmpty(Mono.defer(() -> count(poll, resident, options, directory)))));
     }
     /** Returns whether a resident can vote, if need be after giving their address. */
     public Mono<Boolean> asks(Poll poll, Resident resident, PlaceDirectory directory) {
@@ -156,28 +158,32 @@ public class PollService {
      * @param replace whether staff have checked that it replaces the home's earlier vote
      */
     public Mono<Void> paper(long id, @Nullable Place door, String room, List<Integer> options, boolean replace) {
-        return places.directory().flatMap(directory -> lockOpen(id).flatMap(poll -> {
-            if (door == null
-                    || !FlatAddress.isDoor(door, directory)
-                    || !directory.contains(poll.placeId(), door.id())) {
-                throw new ValidationException("door", "place");
-            }
-            String household = poll.audience() == Poll.Audience.HOMES
-                    ? Household.of(door.id(), room).key()
-                    : UUID.randomUUID().toString();
-            Tally.Ballot ballot = new Tally.Ballot(
-                    poll.apply(options, List.of()), Tally.Source.PAPER, origin(poll, door.id(), room, directory));
-            return polls.voter(poll, household, null)
-                    .doOnNext(earlier -> require(replace && earlier.ballotId() != null, "home-has-voted", "replace"))
-                    .delayUntil(polls::deleteVote)
-                    .hasElement()
-                    .filter(replaced -> !replaced)
-                    .flatMap(first -> isNoFlat(poll, door.id(), room))
-                    .doOnNext(missing -> require(!missing, "no-such-flat", "room"))
-                    .then(hasRoom(poll))
-                    .doOnNext(fits -> require(fits, "too-many-votes", ""))
-                    .then(polls.addVote(poll, household, null, ballot));
-        }));
+        return places.directory()
+                .flatMap(directory -> lockOpen(id).flatMap(poll -> {
+                    if (door == null
+                            || !FlatAddress.isDoor(door, directory)
+                            || !directory.contains(poll.placeId(), door.id())) {
+                        throw new ValidationException("door", "place");
+                    }
+                    String household = poll.audience() == Poll.Audience.HOMES
+                            ? Household.of(door.id(), room).key()
+                            : UUID.randomUUID().toString();
+                    Tally.Ballot ballot = new Tally.Ballot(
+                            poll.apply(options, List.of()),
+                            Tally.Source.PAPER,
+                            origin(poll, door.id(), room, directory));
+                    return polls.voter(poll, household, null)
+                            .doOnNext(earlier ->
+                                    require(replace && earlier.ballotId() != null, "home-has-voted", "replace"))
+                            .delayUntil(polls::deleteVote)
+                            .hasElement()
+                            .filter(replaced -> !replaced)
+                            .flatMap(first -> isNoFlat(poll, door.id(), room))
+                            .doOnNext(missing -> require(!missing, "no-such-flat", "room"))
+                            .then(hasRoom(poll))
+                            .doOnNext(fits -> require(fits, "too-many-votes", ""))
+                            .then(polls.addVote(poll, household, null, ballot));
+                }));
     }
     /**
      * Records a show of hands in place of an earlier one. Fails before it changes anything if there are too many.

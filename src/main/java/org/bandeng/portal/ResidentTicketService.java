@@ -45,12 +45,14 @@ public class ResidentTicketService {
      */
     public Mono<String> rate(Ticket ticket, int score, @Nullable String words, @Nullable Integer version) {
         int seen = version == null ? SurveyService.LATEST_VERSION : version;
-        return change(ticket, () -> surveys.findRatable(ticket.resident(), ticket.number(), seen)
-                .flatMap(survey -> surveys.rateAsSeen(ticket.resident(), ticket.number(), score, seen))
-                .flatMap(rated -> remark(ticket, words)
-                        .then(rated.low() ? residents.handOver(ticket.resident()) : Mono.empty())
-                        .thenReturn(thanks(rated)))
-                .defaultIfEmpty("changed"));
+        return change(
+                ticket,
+                () -> surveys.findRatable(ticket.resident(), ticket.number(), seen)
+                        .flatMap(survey -> surveys.rateAsSeen(ticket.resident(), ticket.number(), score, seen))
+                        .flatMap(rated -> remark(ticket, words)
+                                .then(rated.low() ? residents.handOver(ticket.resident()) : Mono.empty())
+                                .thenReturn(thanks(rated)))
+                        .defaultIfEmpty("changed"));
     }
 
     private static String thanks(SurveyService.RatingResult rated) {
@@ -80,14 +82,17 @@ public class ResidentTicketService {
 
     /** The ticket is read again under the lock, so that a double tap answers once. */
     private Mono<String> answerCheck(Ticket linked, TicketCommand answer, String said) {
-        return change(linked, () -> tickets.byNumber(linked.number())
-                .filterWhen(ticket ->
-                        tickets.history(ticket).collectList().map(all -> repairChecks.awaitsAnswer(ticket, all)))
-                .delayUntil(ticket ->
-                        attachments.addFromPage(ticket.resident(), ticket.id().value(), "text", answer.note(), null))
-                .flatMap(ticket -> ticketService.change(ticket.number(), answer))
-                .map(changed -> said)
-                .defaultIfEmpty("changed"));
+        return change(
+                linked,
+                () -> tickets.byNumber(linked.number())
+                        .filterWhen(ticket -> tickets.history(ticket)
+                                .collectList()
+                                .map(all -> repairChecks.awaitsAnswer(ticket, all)))
+                        .delayUntil(ticket -> attachments.addFromPage(
+                                ticket.resident(), ticket.id().value(), "text", answer.note(), null))
+                        .flatMap(ticket -> ticketService.change(ticket.number(), answer))
+                        .map(changed -> said)
+                        .defaultIfEmpty("changed"));
     }
 
     public Mono<String> relocate(Ticket ticket, String words) {
@@ -97,8 +102,9 @@ public class ResidentTicketService {
     }
 
     public Mono<String> recategorize(Ticket ticket, String words) {
-        return repair(ticket, () -> repairs.recategorize(ticket, words)
-                .map(changed -> changed ? "recategorized" : "reworded"));
+        return repair(
+                ticket,
+                () -> repairs.recategorize(ticket, words).map(changed -> changed ? "recategorized" : "reworded"));
     }
 
     private Mono<String> repair(Ticket ticket, Supplier<Mono<String>> repair) {
@@ -110,10 +116,12 @@ public class ResidentTicketService {
     }
 
     public Mono<String> withdraw(Ticket ticket, String why) {
-        return change(ticket, () -> ticketService
-                .change(ticket.number(), TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, why))
-                .thenReturn("withdrawn")
-                .onErrorResume(IllegalTicketActionException.class, refused -> keepReason(ticket, why)));
+        return change(
+                ticket,
+                () -> ticketService
+                        .change(ticket.number(), TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, why))
+                        .thenReturn("withdrawn")
+                        .onErrorResume(IllegalTicketActionException.class, refused -> keepReason(ticket, why)));
     }
 
     /** An open ticket that cannot be withdrawn is an alarm that only staff can lower. They must read why. */
@@ -126,10 +134,12 @@ public class ResidentTicketService {
     }
 
     public Mono<String> restore(Ticket ticket) {
-        return change(ticket, () -> ticketService
-                .change(ticket.number(), TicketCommand.of(TicketAction.RESTORE, Actor.RESIDENT, ""))
-                .thenReturn("restored")
-                .onErrorReturn(IllegalTicketActionException.class, "changed"));
+        return change(
+                ticket,
+                () -> ticketService
+                        .change(ticket.number(), TicketCommand.of(TicketAction.RESTORE, Actor.RESIDENT, ""))
+                        .thenReturn("restored")
+                        .onErrorReturn(IllegalTicketActionException.class, "changed"));
     }
 
     private Mono<String> change(Ticket ticket, Supplier<Mono<String>> change) {

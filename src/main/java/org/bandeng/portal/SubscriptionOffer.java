@@ -32,8 +32,9 @@ public class SubscriptionOffer implements ChatFeature {
     public List<ChatCommand> commands() {
         // Only the words of the notice "subscribe-words" run it.
         return List.of(ChatCommand.exact(
-                "subscribe", text -> Optional.empty(), (arguments, context) -> optOuts.remove(context.sender())
-                        .thenReturn(reply())));
+                "subscribe",
+                text -> Optional.empty(),
+                (arguments, context) -> optOuts.remove(context.sender()).thenReturn(reply())));
     }
 
     private Notice reply() {

@@ -50,13 +50,14 @@ public class WorkLinkService implements WorkLinks {
 
     @Override
     public Mono<String> linkTo(StaffId id, long number) {
-        return Mono.justOrEmpty(address.get()).flatMap(here -> holder(id, new TicketNumber(number))
-                .map(Holder::ticket)
-                .filter(ticket -> ticket.status().isOpen())
-                .zipWhen(
-                        ticket -> staff.linkVersion(id),
-                        (ticket, version) -> id.value() + ":" + version + ":" + number + ":" + ticket.version())
-                .map(text -> here + PAGE + signedTokens.sign(PURPOSE, text, LIFE)));
+        return Mono.justOrEmpty(address.get())
+                .flatMap(here -> holder(id, new TicketNumber(number))
+                        .map(Holder::ticket)
+                        .filter(ticket -> ticket.status().isOpen())
+                        .zipWhen(
+                                ticket -> staff.linkVersion(id),
+                                (ticket, version) -> id.value() + ":" + version + ":" + number + ":" + ticket.version())
+                        .map(text -> here + PAGE + signedTokens.sign(PURPOSE, text, LIFE)));
     }
 
     /** Returns whether a token is ours and has not expired. That is enough to read an upload and say what became of it. */
@@ -108,10 +109,11 @@ public class WorkLinkService implements WorkLinks {
     }
 
     private Mono<Holder> holder(StaffId id, TicketNumber number) {
-        return staff.find(id).flatMap(member -> tickets.byNumber(number)
-                .flatMap(
-                        ticket -> isCurrentWork(member, ticket) ? Mono.just(ticket) : viewers.offeredTo(member, ticket))
-                .map(ticket -> new Holder(member, ticket)));
+        return staff.find(id)
+                .flatMap(member -> tickets.byNumber(number)
+                        .flatMap(ticket ->
+                                isCurrentWork(member, ticket) ? Mono.just(ticket) : viewers.offeredTo(member, ticket))
+                        .map(ticket -> new Holder(member, ticket)));
     }
 
     /** A link is no key to the archive. */

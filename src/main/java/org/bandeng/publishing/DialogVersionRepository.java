@@ -59,9 +59,10 @@ public class DialogVersionRepository {
 
     /** The versions of a file, the latest first. */
     public Flux<Version> findByFile(String file, int limit) {
-        return staff.names().flatMapMany(names -> sql.query(Row.class, """
+        return staff.names()
+                .flatMapMany(names -> sql.query(Row.class, """
                         select v.*, v.published_at as at, '' as staff from dialog_version v where v.file = $1 order by v.id desc limit $2""", file, limit)
-                .map(row -> row.version.withStaff(names.getOrDefault(row.staffId, ""))));
+                        .map(row -> row.version.withStaff(names.getOrDefault(row.staffId, ""))));
     }
 
     private record Row(Version version, @Nullable StaffId staffId) {}

@@ -38,9 +38,11 @@ public final class EnglishCategories {
         examples.keySet()
                 .removeIf(label -> !label.equals(OFFICE) && scripts.named(label).isEmpty());
         for (Script script : scripts.all()) {
-            examples.merge(script.name(), script.head().englishExamples(), (packaged, own) -> Stream.concat(
-                            packaged.stream(), own.stream())
-                    .toList());
+            examples.merge(
+                    script.name(),
+                    script.head().englishExamples(),
+                    (packaged, own) ->
+                            Stream.concat(packaged.stream(), own.stream()).toList());
         }
         examples.values().removeIf(List::isEmpty);
         return examples;

@@ -62,13 +62,12 @@ public record DateRange(LocalDate first, LocalDate last) {
         List<DateRange> parts = new ArrayList<>();
         LocalDate start = first;
         while (!start.isAfter(last)) {
-            LocalDate next =
-                    switch (unit) {
-                        case WEEKS -> start.with(TemporalAdjusters.next(DayOfWeek.MONDAY));
-                        case MONTHS -> start.with(TemporalAdjusters.firstDayOfNextMonth());
-                        case YEARS -> start.with(TemporalAdjusters.firstDayOfNextYear());
-                        default -> start.plusDays(1);
-                    };
+            LocalDate next = switch (unit) {
+                case WEEKS -> start.with(TemporalAdjusters.next(DayOfWeek.MONDAY));
+                case MONTHS -> start.with(TemporalAdjusters.firstDayOfNextMonth());
+                case YEARS -> start.with(TemporalAdjusters.firstDayOfNextYear());
+                default -> start.plusDays(1);
+            };
             parts.add(new DateRange(start, next.isAfter(last) ? last : next.minusDays(1)));
             start = next;
         }

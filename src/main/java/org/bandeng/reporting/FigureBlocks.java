@@ -117,18 +117,17 @@ record FigureBlocks(ReportWording words) {
     /** A label is as short as its neighbours allow, because a month's days share the width of a page. */
     private String label(LocalDate start, DateRange days) {
         boolean oneMonth = YearMonth.from(days.first()).equals(YearMonth.from(days.last()));
-        String pattern =
-                switch (days.barUnit()) {
-                    case DAYS ->
-                        days.first().plusWeeks(1).isAfter(days.last())
-                                ? "day-of-week"
-                                : !oneMonth && (start.getDayOfMonth() == 1 || start.equals(days.first()))
-                                        ? "short-day"
-                                        : "day-of-month";
-                    case WEEKS -> "short-day";
-                    case MONTHS -> days.first().getYear() == days.last().getYear() ? "month" : "short-month";
-                    default -> "year";
-                };
+        String pattern = switch (days.barUnit()) {
+            case DAYS ->
+                days.first().plusWeeks(1).isAfter(days.last())
+                        ? "day-of-week"
+                        : !oneMonth && (start.getDayOfMonth() == 1 || start.equals(days.first()))
+                                ? "short-day"
+                                : "day-of-month";
+            case WEEKS -> "short-day";
+            case MONTHS -> days.first().getYear() == days.last().getYear() ? "month" : "short-month";
+            default -> "year";
+        };
         return words.time(pattern, start);
     }
 

@@ -168,11 +168,12 @@ public class FiguresService {
     }
 
     private Mono<Map<Place, Group>> buildings(Scope scope, FigureQuery query) {
-        return places.directory().flatMap(directory -> by(Dimension.BUILDING, scope, query, Set.of(Figure.OPENED))
-                .filter(group -> !group.name().isEmpty())
-                .collectMap(group -> directory
-                        .place(new PlaceId(Long.parseLong(group.name())))
-                        .orElseThrow()));
+        return places.directory()
+                .flatMap(directory -> by(Dimension.BUILDING, scope, query, Set.of(Figure.OPENED))
+                        .filter(group -> !group.name().isEmpty())
+                        .collectMap(group -> directory
+                                .place(new PlaceId(Long.parseLong(group.name())))
+                                .orElseThrow()));
     }
 
     /** Returns the groups, named by their keys. */

@@ -62,30 +62,38 @@ public class RatingRows {
     /** Returns the surveys with these ids, in that order. */
     public Mono<List<Row>> of(List<Long> ids, Selection selection, TicketVisibility visibility, Locale locale) {
         ReportWording words = new ReportWording(messages, locale);
-        return ratings.withIds(ids).collectList().flatMap(found -> tickets.withNumbers(
-                        found.stream().map(RatingQueries.Rating::number).toList())
-                .collectMap(Ticket::number)
-                .zipWith(staff.names())
-                // Masking a batch of remarks is too slow for the event loop.
-                .publishOn(Schedulers.boundedElastic())
-                .map(known -> found.stream()
-                        .flatMap(rating -> Stream.ofNullable(known.getT1().get(rating.number()))
-                                .filter(visibility::covers)
-                                .map(ticket -> new Row(
-                                        ticket.number(),
-                                        words.category(
-                                                selection.titles().getOrDefault(ticket.category(), ticket.title())),
-                                        selection.directory().nameOf(ticket.place()),
-                                        PersonalData.redact(gists.of(visibility.mask(ticket))),
-                                        rating.askedAt(),
-                                        rating.answeredAt(),
-                                        rating.mark(),
-                                        visibility.mask(ticket, rating.remark()),
-                                        name(rating.resolver(), known.getT2()),
-                                        rating.low()
-                                                ? sequel(rating, ticket, name(ticket.assignee(), known.getT2()), words)
-                                                : List.of())))
-                        .toList()));
+        return ratings.withIds(ids)
+                .collectList()
+                .flatMap(found -> tickets.withNumbers(
+                                found.stream().map(RatingQueries.Rating::number).toList())
+                        .collectMap(Ticket::number)
+                        .zipWith(staff.names())
+                        // Masking a batch of remarks is too slow for the event loop.
+                        .publishOn(Schedulers.boundedElastic())
+                        .map(known -> found.stream()
+                                .flatMap(rating -> Stream.ofNullable(
+                                                known.getT1().get(rating.number()))
+                                        .filter(visibility::covers)
+                                        .map(ticket -> new Row(
+                                                ticket.number(),
+                                                words.category(selection
+                                                        .titles()
+                                                        .getOrDefault(ticket.category(), ticket.title())),
+                                                selection.directory().nameOf(ticket.place()),
+                                                PersonalData.redact(gists.of(visibility.mask(ticket))),
+                                                rating.askedAt(),
+                                                rating.answeredAt(),
+                                                rating.mark(),
+                                                visibility.mask(ticket, rating.remark()),
+                                                name(rating.resolver(), known.getT2()),
+                                                rating.low()
+                                                        ? sequel(
+                                                                rating,
+                                                                ticket,
+                                                                name(ticket.assignee(), known.getT2()),
+                                                                words)
+                                                        : List.of())))
+                                .toList()));
     }
 
     private static String name(@Nullable StaffId person, Map<StaffId, String> names) {

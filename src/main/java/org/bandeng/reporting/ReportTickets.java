@@ -52,11 +52,13 @@ record ReportTickets(
     /** Returns the problems that have several tickets, the most frequent first. */
     List<Map.Entry<Problem, List<TicketTimes>>> repeated(Map<TicketNumber, Subject> subjects) {
         Map<Problem, List<TicketTimes>> problems = new LinkedHashMap<>();
-        shown(opened).forEach(each -> placeOf(each)
-                .filter(place -> place.kind() != Place.Kind.COMPOUND && !NO_PROBLEMS.contains(each.category()))
-                .flatMap(place -> subjectOf(each, subjects).map(subject -> new Problem(each.title(), subject, place)))
-                .ifPresent(problem -> problems.computeIfAbsent(problem, none -> new ArrayList<>())
-                        .add(each)));
+        shown(opened)
+                .forEach(each -> placeOf(each)
+                        .filter(place -> place.kind() != Place.Kind.COMPOUND && !NO_PROBLEMS.contains(each.category()))
+                        .flatMap(place ->
+                                subjectOf(each, subjects).map(subject -> new Problem(each.title(), subject, place)))
+                        .ifPresent(problem -> problems.computeIfAbsent(problem, none -> new ArrayList<>())
+                                .add(each)));
         return problems.entrySet().stream()
                 .filter(problem -> problem.getValue().size() > 1)
                 .sorted(Comparator.comparing(problem -> -problem.getValue().size()))

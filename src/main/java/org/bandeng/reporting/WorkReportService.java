@@ -127,12 +127,13 @@ public class WorkReportService {
     }
 
     private Mono<ReportTickets> reportTickets(ReportPeriod period, Scope scope) {
-        return figures.select(scope, FigureQuery.ofReport(period.days())).flatMap(selection -> statistics
-                .tickets(selection, Figure.OPENED)
-                .collectList()
-                .zipWith(
-                        statistics.tickets(selection, Figure.FINISHED).collectList(),
-                        (opened, finished) ->
-                                new ReportTickets(opened, finished, selection.withheld(), selection.directory())));
+        return figures.select(scope, FigureQuery.ofReport(period.days()))
+                .flatMap(selection -> statistics
+                        .tickets(selection, Figure.OPENED)
+                        .collectList()
+                        .zipWith(
+                                statistics.tickets(selection, Figure.FINISHED).collectList(),
+                                (opened, finished) -> new ReportTickets(
+                                        opened, finished, selection.withheld(), selection.directory())));
     }
 }

@@ -46,17 +46,15 @@ class CommunitySteps {
 
     Mono<Void> play(Playback playback, Playback.Cursor cursor) {
         SampleStory.Step step = cursor.step();
-        Mono<?> work =
-                switch (step.action()) {
-                    case OUTAGE -> announce(step, playback).doOnNext(id -> cursor.subject = id);
-                    case RESTORED -> outages.restore(cursor.subject);
-                    case TOPIC -> propose(playback, cursor).doOnNext(id -> cursor.subject = id);
-                    case POLL -> topics.invite(cursor.subject, null, poll(playback, cursor));
-                    case VOTES -> pollRepository.openOf(cursor.subject).flatMap(poll -> vote(poll, step, playback));
-                    case DECIDE -> topics.decide(cursor.subject, step.text(), List.of(), Actor.staff(playback.admin));
-                    default ->
-                        Mono.error(new IllegalArgumentException(step.action() + " is no step of a topic or an outage"));
-                };
+        Mono<?> work = switch (step.action()) {
+            case OUTAGE -> announce(step, playback).doOnNext(id -> cursor.subject = id);
+            case RESTORED -> outages.restore(cursor.subject);
+            case TOPIC -> propose(playback, cursor).doOnNext(id -> cursor.subject = id);
+            case POLL -> topics.invite(cursor.subject, null, poll(playback, cursor));
+            case VOTES -> pollRepository.openOf(cursor.subject).flatMap(poll -> vote(poll, step, playback));
+            case DECIDE -> topics.decide(cursor.subject, step.text(), List.of(), Actor.staff(playback.admin));
+            default -> Mono.error(new IllegalArgumentException(step.action() + " is no step of a topic or an outage"));
+        };
         return work.then(broadcasts.send());
     }
 

@@ -54,9 +54,10 @@ public class SandboxDataRepository {
     }
 
     public Mono<SandboxData> find() {
-        return residents(SIMULATED).flatMap(simulated -> demo().flatMap(demo -> simulated.isEmpty() && !demo.isPresent()
-                ? Mono.just(new SandboxData(simulated, 0, List.of(), Map.of(), 0, demo))
-                : find(simulated, demo)));
+        return residents(SIMULATED)
+                .flatMap(simulated -> demo().flatMap(demo -> simulated.isEmpty() && !demo.isPresent()
+                        ? Mono.just(new SandboxData(simulated, 0, List.of(), Map.of(), 0, demo))
+                        : find(simulated, demo)));
     }
 
     /** Finds only what belongs to the residents of the sample month. */

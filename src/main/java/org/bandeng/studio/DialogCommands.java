@@ -281,11 +281,13 @@ public final class DialogCommands {
     private int acceptStories(Path folder) {
         StoryPlayer player = new StoryPlayer(DialogRelease.read(folder), directory(), new Coverage());
         Map<String, List<Story>> byFile = new LinkedHashMap<>();
-        StoryFile.readAll(folder).forEach(story -> byFile.computeIfAbsent(story.dialog(), key -> new ArrayList<>())
-                .add(story));
+        StoryFile.readAll(folder)
+                .forEach(story -> byFile.computeIfAbsent(story.dialog(), key -> new ArrayList<>())
+                        .add(story));
         // Do not rewrite files whose stories all pass.
-        byFile.values().removeIf(stories -> stories.stream()
-                .allMatch(story -> player.play(story).isEmpty()));
+        byFile.values()
+                .removeIf(stories ->
+                        stories.stream().allMatch(story -> player.play(story).isEmpty()));
         byFile.forEach((dialog, stories) -> {
             String yaml = StoryWriter.toYaml(
                     stories, stories.stream().map(player::record).toList());

@@ -111,12 +111,14 @@ public final class StoryFile {
 
     private static Map<Utility, String> outages(YamlMap map) {
         Map<Utility, String> outages = new EnumMap<>(Utility.class);
-        texts(map, "outages").forEach((code, place) -> Coded.find(Utility.class, code)
-                .ifPresentOrElse(
-                        utility -> outages.put(utility, place),
-                        () -> map.problemAt(
-                                "outages",
-                                "\"%s\" is no utility; write water, power, gas, heating or lift".formatted(code))));
+        texts(map, "outages")
+                .forEach((code, place) -> Coded.find(Utility.class, code)
+                        .ifPresentOrElse(
+                                utility -> outages.put(utility, place),
+                                () -> map.problemAt(
+                                        "outages",
+                                        "\"%s\" is no utility; write water, power, gas, heating or lift"
+                                                .formatted(code))));
         return outages;
     }
 

@@ -76,9 +76,10 @@ final class StoryWriter {
             yaml.append("        bot: []\n");
         } else {
             yaml.append("        bot:\n");
-            turn.bot().forEach(said -> yaml.append("          - ")
-                    .append(said.contains("\n") ? block(said) : scalar(said))
-                    .append('\n'));
+            turn.bot()
+                    .forEach(said -> yaml.append("          - ")
+                            .append(said.contains("\n") ? block(said) : scalar(said))
+                            .append('\n'));
         }
         return yaml.toString();
     }

@@ -58,8 +58,9 @@ public class ComplaintHandover implements TicketListener, JobHandler {
                 .map(place -> policy.directory().selfAndAncestors(place).stream()
                         .takeWhile(around -> around.office().equals(place.office()))
                         .reduce(place, (inner, outer) -> outer))
-                .or(() -> policy.directory().estates().stream().findFirst().filter(only -> !policy.directory()
-                        .hasSeveralEstates()));
+                .or(() -> policy.directory().estates().stream()
+                        .findFirst()
+                        .filter(only -> !policy.directory().hasSeveralEstates()));
     }
 
     /**
@@ -74,19 +75,23 @@ public class ComplaintHandover implements TicketListener, JobHandler {
         if (revealing) {
             return ValidationException.error("hand-over-words");
         }
-        return service.getObject().changeIfVersionMatches(number, version, complaint -> companyFor(complaint)
-                .switchIfEmpty(ValidationException.error("hand-over-company"))
-                .flatMap(company -> open(complaint, words, staff))
-                .flatMap(handed -> service.getObject()
-                        .apply(
-                                complaint,
-                                TicketCommand.of(
-                                        TicketAction.NOTE,
-                                        Actor.staff(staff),
-                                        notifications
-                                                .getObject()
-                                                .text(Notice.of("complaint-handed-over")
-                                                        .with("name", handed.office()))))));
+        return service.getObject()
+                .changeIfVersionMatches(
+                        number,
+                        version,
+                        complaint -> companyFor(complaint)
+                                .switchIfEmpty(ValidationException.error("hand-over-company"))
+                                .flatMap(company -> open(complaint, words, staff))
+                                .flatMap(handed -> service.getObject()
+                                        .apply(
+                                                complaint,
+                                                TicketCommand.of(
+                                                        TicketAction.NOTE,
+                                                        Actor.staff(staff),
+                                                        notifications
+                                                                .getObject()
+                                                                .text(Notice.of("complaint-handed-over")
+                                                                        .with("name", handed.office()))))));
     }
 
     private Mono<Ticket> open(Ticket complaint, String words, StaffId staff) {
@@ -141,8 +146,9 @@ public class ComplaintHandover implements TicketListener, JobHandler {
                 .with("ticket.title", complaint.title())
                 .with("ticket.place", handed.placeText());
         return Mono.justOrEmpty(complaint.assignee())
-                .switchIfEmpty(tickets.history(handed).next().mapNotNull(opening -> opening.actor()
-                        .staff()))
+                .switchIfEmpty(tickets.history(handed)
+                        .next()
+                        .mapNotNull(opening -> opening.actor().staff()))
                 .flatMap(colleague -> notifications.getObject().sendToStaff(colleague, notice))
                 .then();
     }

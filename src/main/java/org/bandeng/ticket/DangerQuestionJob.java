@@ -70,17 +70,19 @@ class DangerQuestionJob {
     }
 
     private Mono<Void> tell(DangerQuestions.Overdue question) {
-        return reassignments.loadAssignmentPolicy().flatMap(policy -> residents
-                .find(question.residentId())
-                .flatMap(resident -> questions.claim(question).flatMap(words -> {
-                    Notice notice = notice(question, resident, words, policy.directory());
-                    PlaceId place = placeOf(words, resident, policy.directory());
-                    return kindOf(words, question, policy)
-                            .flatMapMany(kind -> audience.of(resident, place, kind, policy))
-                            .concatMap(reader -> send(notice, reader))
-                            .then();
-                }))
-                .as(transaction::transactional));
+        return reassignments
+                .loadAssignmentPolicy()
+                .flatMap(policy -> residents
+                        .find(question.residentId())
+                        .flatMap(resident -> questions.claim(question).flatMap(words -> {
+                            Notice notice = notice(question, resident, words, policy.directory());
+                            PlaceId place = placeOf(words, resident, policy.directory());
+                            return kindOf(words, question, policy)
+                                    .flatMapMany(kind -> audience.of(resident, place, kind, policy))
+                                    .concatMap(reader -> send(notice, reader))
+                                    .then();
+                        }))
+                        .as(transaction::transactional));
     }
 
     private Mono<Void> send(Notice notice, DangerAudience.Reader reader) {

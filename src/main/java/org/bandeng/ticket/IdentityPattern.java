@@ -76,16 +76,19 @@ public final class IdentityPattern {
     }
 
     private static Stream<String> found(List<String> texts, PersonalData.Kind kind) {
-        return texts.stream().flatMap(text -> PersonalData.find(text).stream()
-                .filter(found -> found.kind() == kind)
-                .map(found -> text.substring(found.from(), found.to())));
+        return texts.stream()
+                .flatMap(text -> PersonalData.find(text).stream()
+                        .filter(found -> found.kind() == kind)
+                        .map(found -> text.substring(found.from(), found.to())));
     }
 
     /** A fixed line is the same with and without its area code. */
     private static boolean isAmong(String number, List<String> others) {
-        return PhoneNumber.allIn(number).stream().map(PhoneNumber::number).anyMatch(digits -> others.stream()
-                .flatMap(other -> PhoneNumber.allIn(other).stream())
-                .anyMatch(other -> other.number().endsWith(digits) || digits.endsWith(other.number())));
+        return PhoneNumber.allIn(number).stream()
+                .map(PhoneNumber::number)
+                .anyMatch(digits -> others.stream()
+                        .flatMap(other -> PhoneNumber.allIn(other).stream())
+                        .anyMatch(other -> other.number().endsWith(digits) || digits.endsWith(other.number())));
     }
 
     /** Staff type 138 0013 8000 for 13800138000. */

@@ -48,12 +48,14 @@ public final class LoadedTickets {
 
     /** Returns the tickets that a resident has reported or follows, latest first; empty if some may be missing. */
     synchronized Optional<List<Ticket>> allOf(ResidentId resident) {
-        return Optional.of(resident).filter(one -> one.equals(completeFor)).map(one -> tickets.values().stream()
-                .filter(each ->
-                        each.ticket().resident().equals(one) || each.followers().contains(one.value()))
-                .map(StoredTicket::ticket)
-                .sorted(Comparator.comparingLong(ticket -> -ticket.id().value()))
-                .toList());
+        return Optional.of(resident)
+                .filter(one -> one.equals(completeFor))
+                .map(one -> tickets.values().stream()
+                        .filter(each -> each.ticket().resident().equals(one)
+                                || each.followers().contains(one.value()))
+                        .map(StoredTicket::ticket)
+                        .sorted(Comparator.comparingLong(ticket -> -ticket.id().value()))
+                        .toList());
     }
 
     synchronized void apply(TicketEvent event) {

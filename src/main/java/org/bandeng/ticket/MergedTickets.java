@@ -35,9 +35,11 @@ public class MergedTickets {
 
     /** Returns the duplicate, which goes on as before. */
     Mono<Ticket> unmerge(TicketNumber number, Actor who) {
-        return service.lockAndLoad(number).flatMap(merged -> service.takeBack(merged, TicketAction.UNMERGE, who)
-                .delayUntil(restored ->
-                        targetOf(merged).expand(this::targetOf).concatMap(target -> takeOut(merged, target, who))));
+        return service.lockAndLoad(number)
+                .flatMap(merged -> service.takeBack(merged, TicketAction.UNMERGE, who)
+                        .delayUntil(restored -> targetOf(merged)
+                                .expand(this::targetOf)
+                                .concatMap(target -> takeOut(merged, target, who))));
     }
 
     /** The target may have been merged in turn, and has then passed its followers on. */

@@ -192,12 +192,14 @@ public class Reassignments {
     /** Passes a declined ticket to the next candidate at its level, else to the next level, else to its dispatchers. */
     private Mono<TicketCommand> nextInLine(Ticket ticket, TicketCommand declined, AssignmentPolicy assignmentPolicy) {
         TicketCommand because = declined.because(declined.cause() == null ? ChangeReason.DECLINED : declined.cause());
-        return hadTheirTurn(ticket).map(asked -> assignmentPolicy
-                .next(ticket, asked)
-                .map(because::withAssignment)
-                .or(() -> assignmentPolicy.above(ticket).map(assignment -> because.asEscalation()
-                        .withAssignment(assignment)))
-                .orElseGet(() -> because.withAssignment(assignmentPolicy.manual(ticket, null, null))));
+        return hadTheirTurn(ticket)
+                .map(asked -> assignmentPolicy
+                        .next(ticket, asked)
+                        .map(because::withAssignment)
+                        .or(() -> assignmentPolicy
+                                .above(ticket)
+                                .map(assignment -> because.asEscalation().withAssignment(assignment)))
+                        .orElseGet(() -> because.withAssignment(assignmentPolicy.manual(ticket, null, null))));
     }
 
     /** A colleague who lost the ticket only through a change of place or priority is asked again before it climbs. */

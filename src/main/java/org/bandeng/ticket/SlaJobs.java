@@ -56,14 +56,14 @@ public class SlaJobs {
     }
 
     private Mono<Void> processDue() {
-        return Mono.defer(
-                () -> tickets.findDue(ticketService.now(), failed.asMap().keySet(), BATCH_SIZE)
-                        .concatMap(number -> process(number).onErrorResume(problem -> {
-                            log.warn("What is due for ticket {} could not be done, trying again", number, problem);
-                            failed.put(number, true);
-                            return Mono.empty();
-                        }))
-                        .then());
+        return Mono.defer(() -> tickets.findDue(
+                        ticketService.now(), failed.asMap().keySet(), BATCH_SIZE)
+                .concatMap(number -> process(number).onErrorResume(problem -> {
+                    log.warn("What is due for ticket {} could not be done, trying again", number, problem);
+                    failed.put(number, true);
+                    return Mono.empty();
+                }))
+                .then());
     }
 
     private Mono<Ticket> process(TicketNumber number) {
@@ -153,8 +153,9 @@ public class SlaJobs {
             case ACCEPTED, IN_PROGRESS -> reassignments.escalateOrReassign(ticket, ChangeReason.NOT_RESOLVED);
             case WAITING -> Mono.just(system(TicketAction.RESUME, ChangeReason.WAITED_LONG_ENOUGH));
             case RESOLVED ->
-                resolutionFeedback.tally(ticket).flatMap(tally -> closeUnasked(ticket, tally)
-                        .defaultIfEmpty(closeOrReopen(ticket, tally)));
+                resolutionFeedback
+                        .tally(ticket)
+                        .flatMap(tally -> closeUnasked(ticket, tally).defaultIfEmpty(closeOrReopen(ticket, tally)));
             case CLOSED, WITHDRAWN, MERGED -> Mono.empty();
         };
     }

@@ -31,13 +31,17 @@ public class SystemAlarmService {
      * @param first is asked first; if they have left or are on leave, the dispatchers are
      */
     public Mono<Ticket> open(String title, String summary, String placeText, StaffId first) {
-        return staff.isAvailable(first).flatMap(assignable -> contacts.addOffice(community.office())
-                .map(office -> new NewTicket(office, "emergency", title, summary, "", null, placeText, true))
-                .flatMap(ticket -> service.open(ticket, Actor.SYSTEM, (policy, criteria) -> Optional.of(first)
-                        .filter(any -> assignable)
-                        .map(policy.atDispatchers(criteria)::withAssignee)
-                        .map(assignment -> new RoutingDecision(assignment, ChangeReason.ROUTED))))
-                .delayUntil(this::refreshPages));
+        return staff.isAvailable(first)
+                .flatMap(assignable -> contacts.addOffice(community.office())
+                        .map(office -> new NewTicket(office, "emergency", title, summary, "", null, placeText, true))
+                        .flatMap(ticket -> service.open(
+                                ticket,
+                                Actor.SYSTEM,
+                                (policy, criteria) -> Optional.of(first)
+                                        .filter(any -> assignable)
+                                        .map(policy.atDispatchers(criteria)::withAssignee)
+                                        .map(assignment -> new RoutingDecision(assignment, ChangeReason.ROUTED))))
+                        .delayUntil(this::refreshPages));
     }
 
     /** Makes a lowered ticket an emergency again, and offers it like a new one. Returns empty if it has ended or still is one. */

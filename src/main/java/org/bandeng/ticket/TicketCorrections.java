@@ -50,16 +50,20 @@ public class TicketCorrections {
 
     /** Gives the company a supposed complaint that only disputes a bill. Fails like {@link TicketService#change(TicketNumber, int, TicketCommand)}. */
     public Mono<Ticket> markAsBill(TicketNumber number, int version, StaffId staff) {
-        return service.changeIfVersionMatches(number, version, ticket -> reassignments
-                .loadAssignmentPolicy()
-                .flatMap(policy -> Mono.justOrEmpty(ComplaintHandover.placeOf(ticket, policy)))
-                .filter(any -> ticket.aboutCompany())
-                .switchIfEmpty(ValidationException.error("hand-over-company"))
-                .map(estate -> ticket.place() == null ? ticket.withPlace(estate.id()) : ticket)
-                .flatMap(placed -> correct(
-                        ticket,
-                        placed.asComplaint(false),
-                        TicketCommand.of(TicketAction.RECATEGORIZE, Actor.staff(staff), ticket.title() + BILL))));
+        return service.changeIfVersionMatches(
+                number,
+                version,
+                ticket -> reassignments
+                        .loadAssignmentPolicy()
+                        .flatMap(policy -> Mono.justOrEmpty(ComplaintHandover.placeOf(ticket, policy)))
+                        .filter(any -> ticket.aboutCompany())
+                        .switchIfEmpty(ValidationException.error("hand-over-company"))
+                        .map(estate -> ticket.place() == null ? ticket.withPlace(estate.id()) : ticket)
+                        .flatMap(placed -> correct(
+                                ticket,
+                                placed.asComplaint(false),
+                                TicketCommand.of(
+                                        TicketAction.RECATEGORIZE, Actor.staff(staff), ticket.title() + BILL))));
     }
 
     /**
@@ -147,9 +151,13 @@ public class TicketCorrections {
 
     /** Staff who choose the company's category mean a complaint, even if its words mention a bill. */
     private Mono<Ticket> withCategory(Ticket ticket, String category, String title, boolean byStaff) {
-        return reassignments.loadAssignmentPolicy().map(policy -> ticket.withCategory(category, title)
-                .asComplaint(
-                        byStaff ? policy.mayBeComplaint(category) : policy.isComplaint(category, ticket.summary())));
+        return reassignments
+                .loadAssignmentPolicy()
+                .map(policy -> ticket.withCategory(category, title)
+                        .asComplaint(
+                                byStaff
+                                        ? policy.mayBeComplaint(category)
+                                        : policy.isComplaint(category, ticket.summary())));
     }
 
     /** Replaces a guessed category. Returns empty once staff have acted on the ticket, or a neighbour relies on it, or if it would cease to be confidential . */

@@ -159,10 +159,12 @@ public class TicketRelations {
 
     private Mono<Ticket> linkBoth(TicketNumber one, TicketNumber other, StaffId staff) {
         Actor who = Actor.staff(staff);
-        return tickets.byNumber(one).flatMap(first -> tickets.byNumber(other)
-                .flatMap(second -> store.link(first.id(), second.id(), ticketService.now())
-                        .then(ticketService.change(other, TicketCommand.of(TicketAction.LINK, who, "— " + one)))
-                        .then(ticketService.change(one, TicketCommand.of(TicketAction.LINK, who, "— " + other)))));
+        return tickets.byNumber(one)
+                .flatMap(first -> tickets.byNumber(other)
+                        .flatMap(second -> store.link(first.id(), second.id(), ticketService.now())
+                                .then(ticketService.change(other, TicketCommand.of(TicketAction.LINK, who, "— " + one)))
+                                .then(ticketService.change(
+                                        one, TicketCommand.of(TicketAction.LINK, who, "— " + other)))));
     }
 
     /**

@@ -84,9 +84,11 @@ public class TicketRepository {
 
     Mono<StoredTicket> load(TicketNumber number) {
         return loaded(ticket -> ticket.number().equals(number))
-                .switchIfEmpty(sql.read(BY_NUMBER, number).next().flatMap(read -> LoadedTickets.current()
-                        .map(all -> all.add(read))
-                        .defaultIfEmpty(read)));
+                .switchIfEmpty(sql.read(BY_NUMBER, number)
+                        .next()
+                        .flatMap(read -> LoadedTickets.current()
+                                .map(all -> all.add(read))
+                                .defaultIfEmpty(read)));
     }
 
     private static Mono<StoredTicket> loaded(Predicate<Ticket> wanted) {

@@ -153,14 +153,15 @@ public class TicketService {
      */
     public Mono<AppointmentService.Result> schedule(
             TicketNumber number, TicketCommand command, Function<Ticket, Optional<AppointmentChange>> rule) {
-        return transaction.transactional(lockAndLoad(number).flatMap(ticket -> Mono.justOrEmpty(rule.apply(ticket))
-                .flatMap(change -> acceptForVisit(ticket, command.actor(), change)
-                        .flatMap(taken -> execute(taken.with(change), command.because(change.cause())))
-                        .flatMap(changed -> command.actor().kind() == Actor.Kind.RESIDENT
-                                ? resumeIfWaitingForResident(changed)
-                                : Mono.just(changed))
-                        .map(changed -> new AppointmentService.Result(
-                                changed, change.cause(), !Objects.equals(ticket.dueAt(), changed.dueAt()))))));
+        return transaction.transactional(lockAndLoad(number)
+                .flatMap(ticket -> Mono.justOrEmpty(rule.apply(ticket))
+                        .flatMap(change -> acceptForVisit(ticket, command.actor(), change)
+                                .flatMap(taken -> execute(taken.with(change), command.because(change.cause())))
+                                .flatMap(changed -> command.actor().kind() == Actor.Kind.RESIDENT
+                                        ? resumeIfWaitingForResident(changed)
+                                        : Mono.just(changed))
+                                .map(changed -> new AppointmentService.Result(
+                                        changed, change.cause(), !Objects.equals(ticket.dueAt(), changed.dueAt()))))));
     }
 
     /** The acceptance is private, because the message about the visit tells the resident who comes. */
@@ -197,8 +198,9 @@ public class TicketService {
         Ticket unmerged = ended.withMergedInto(null);
         return tickets.lastOpenState(ended)
                 .filter(before -> !before.isOverdue(now()))
-                .filterWhen(before -> reassignments.loadAssignmentPolicy().map(policy -> !policy.holders()
-                        .isMisplaced(before)))
+                .filterWhen(before -> reassignments
+                        .loadAssignmentPolicy()
+                        .map(policy -> !policy.holders().isMisplaced(before)))
                 .filterWhen(before -> Mono.justOrEmpty(before.assignee())
                         .flatMap(colleagues::isAvailable)
                         .defaultIfEmpty(true))
@@ -207,9 +209,11 @@ public class TicketService {
                                 .withAppointment(before.appointment())
                                 .withProposal(before.proposal()),
                         undo))
-                .switchIfEmpty(Mono.defer(() -> withLastVisit(unmerged).flatMap(ticket -> reassignments
-                        .loadAssignmentPolicy()
-                        .flatMap(policy -> apply(ticket, undo.withAssignment(policy.redispatch(ticket, Set.of())))))));
+                .switchIfEmpty(Mono.defer(() -> withLastVisit(unmerged)
+                        .flatMap(ticket -> reassignments
+                                .loadAssignmentPolicy()
+                                .flatMap(policy ->
+                                        apply(ticket, undo.withAssignment(policy.redispatch(ticket, Set.of())))))));
     }
 
     private Mono<Ticket> withLastVisit(Ticket ended) {
@@ -294,10 +298,11 @@ public class TicketService {
 
     /** Locks the ticket's resident and reloads the ticket. A unit of work takes that lock when it stores its changes. */
     Mono<Ticket> lockAndLoad(TicketNumber number) {
-        return tickets.load(number).flatMap(read -> LoadedTickets.current()
-                .flatMap(collecting -> store.requireUnchanged(read).thenReturn(read.ticket()))
-                .switchIfEmpty(Mono.defer(
-                        () -> residents.lock(read.ticket().resident()).then(tickets.byNumber(number)))));
+        return tickets.load(number)
+                .flatMap(read -> LoadedTickets.current()
+                        .flatMap(collecting -> store.requireUnchanged(read).thenReturn(read.ticket()))
+                        .switchIfEmpty(Mono.defer(
+                                () -> residents.lock(read.ticket().resident()).then(tickets.byNumber(number)))));
     }
 
     /** Validates and executes a command. Illegal actions are refused before any assignee is looked up. */

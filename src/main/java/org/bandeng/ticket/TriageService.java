@@ -73,9 +73,11 @@ public class TriageService {
 
     private Mono<Triage> read(Flux<String> written) {
         return written.collectList()
-                .zipWhen(texts -> places.directory(), (texts, directory) -> texts.stream()
-                        .map(new PlaceReader(directory)::withoutNames)
-                        .toList())
+                .zipWhen(
+                        texts -> places.directory(),
+                        (texts, directory) -> texts.stream()
+                                .map(new PlaceReader(directory)::withoutNames)
+                                .toList())
                 // The classifiers must not hold up the database's thread.
                 .publishOn(Schedulers.boundedElastic())
                 .map(this::classify);
@@ -84,11 +86,13 @@ public class TriageService {
     /** Returns empty for a ticket that is no open emergency. */
     public Mono<Card> cardOf(TicketNumber number) {
         DialogRelease release = dialogs.release();
-        return openAlarm(number).flatMap(alarm -> read(alarm).flatMap(triage -> isStaffOnly(alarm, triage)
-                .map(staffOnly -> new Card(
-                        CardAdvice.standingLine(release, triage),
-                        CardAdvice.numberToCall(release, triage),
-                        staffOnly))));
+        return openAlarm(number)
+                .flatMap(alarm -> read(alarm)
+                        .flatMap(triage -> isStaffOnly(alarm, triage)
+                                .map(staffOnly -> new Card(
+                                        CardAdvice.standingLine(release, triage),
+                                        CardAdvice.numberToCall(release, triage),
+                                        staffOnly))));
     }
 
     /** Returns whether the reporter may lower or withdraw a ticket with these words. */

@@ -77,8 +77,10 @@ public final class MeetingLines {
             return Optional.empty();
         }
         // In 赵师傅办，费用业委会负责 a colleague has the task already.
-        if (Stream.of(line.substring(0, named.start()).split("[,，。\\s]+")).anyMatch(clause -> people.keySet().stream()
-                .anyMatch(name -> clause.contains(name) && content(clause, name).isEmpty()))) {
+        if (Stream.of(line.substring(0, named.start()).split("[,，。\\s]+"))
+                .anyMatch(clause -> people.keySet().stream()
+                        .anyMatch(name ->
+                                clause.contains(name) && content(clause, name).isEmpty()))) {
             return Optional.empty();
         }
         String owner = ChineseDates.DAY.matcher(named.group("who")).replaceAll("");

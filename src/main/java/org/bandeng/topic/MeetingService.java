@@ -92,10 +92,11 @@ public class MeetingService implements JobHandler {
     }
     /** Returns the action items that the minutes have resolved and that are not handed out yet. */
     public Mono<List<ActionItem.Draft>> resolutions(Topic topic, StaffMember chair) {
-        return people(topic).flatMap(people -> topics.entries(topic.id(), TopicEntry.Kind.RESOLUTION)
-                .map(entry -> MeetingLines.actionItem(
-                        entry.content(), people, chair, LocalDate.ofInstant(entry.at(), clock.getZone())))
-                .collectList());
+        return people(topic)
+                .flatMap(people -> topics.entries(topic.id(), TopicEntry.Kind.RESOLUTION)
+                        .map(entry -> MeetingLines.actionItem(
+                                entry.content(), people, chair, LocalDate.ofInstant(entry.at(), clock.getZone())))
+                        .collectList());
     }
     /** Returns everybody who can be given an action item and would hear of it. */
     public Flux<StaffMember> assignees() {
@@ -121,8 +122,9 @@ public class MeetingService implements JobHandler {
     }
     /** Names come first. A role stands for its nearest holder, and 物业 for 物业维修. */
     public Mono<Map<String, StaffMember>> people(Topic topic) {
-        return assignees().collectList().flatMap(all -> roles.assignments()
-                .zipWith(places.directory(), (assignments, directory) -> {
+        return assignees()
+                .collectList()
+                .flatMap(all -> roles.assignments().zipWith(places.directory(), (assignments, directory) -> {
                     Map<String, StaffMember> people = new LinkedHashMap<>();
                     all.forEach(member -> people.put(member.name(), member));
                     assignments
@@ -173,10 +175,12 @@ public class MeetingService implements JobHandler {
 
     @Override
     public Map<String, LongFunction<Mono<Void>>> jobs() {
-        return Map.of(END, id -> topics.find(id)
-                .filter(topic -> topic.chairId() != null)
-                .flatMap(topic -> end(id).then(
-                                notifications.sendToStaff(topic.chairId(), notices.notice("meeting-timed-out", topic))))
-                .then());
+        return Map.of(
+                END,
+                id -> topics.find(id)
+                        .filter(topic -> topic.chairId() != null)
+                        .flatMap(topic -> end(id).then(notifications.sendToStaff(
+                                topic.chairId(), notices.notice("meeting-timed-out", topic))))
+                        .then());
     }
 }

@@ -63,12 +63,13 @@ public class NegotiationService implements JobHandler {
     @Transactional
     public Mono<Topic> open(Topic.Draft draft, StaffId convenor, List<String> parties, String members) {
         require(parties.size() >= 2, "parties", "parties");
-        return topics.insert(draft, convenor).delayUntil(topic -> Flux.fromIterable(parties)
-                .concatMap(name -> participants.invite(topic.id(), PARTY, name, codes.randomCode()))
-                .then(
-                        members.isEmpty()
-                                ? Mono.empty()
-                                : participants.invite(topic.id(), MEMBER, members, codes.randomCode())));
+        return topics.insert(draft, convenor)
+                .delayUntil(topic -> Flux.fromIterable(parties)
+                        .concatMap(name -> participants.invite(topic.id(), PARTY, name, codes.randomCode()))
+                        .then(
+                                members.isEmpty()
+                                        ? Mono.empty()
+                                        : participants.invite(topic.id(), MEMBER, members, codes.randomCode())));
     }
     /** Invites one more participant with a code, and returns their id. */
     @Transactional
@@ -87,25 +88,28 @@ public class NegotiationService implements JobHandler {
     /** Lets a resident join; empty if the code is unknown or used. Nobody can speak for two parties. */
     @Transactional
     public Mono<Topic> join(String code, ResidentId resident) {
-        return participants.lockInvitation(code).flatMap(invitation -> topics.find(invitation.topicId())
-                .filter(Topic::isActive)
-                .delayUntil(topic -> participants
-                        .find(topic.id(), resident)
-                        .filter(known -> known.role() == PARTY)
-                        .hasElement()
-                        .filter(party -> !party)
-                        .flatMap(free -> invitation.role() == MEMBER
-                                ? participants.add(topic.id(), MEMBER, resident, "")
-                                : participants.bind(invitation.id(), resident))));
+        return participants
+                .lockInvitation(code)
+                .flatMap(invitation -> topics.find(invitation.topicId())
+                        .filter(Topic::isActive)
+                        .delayUntil(topic -> participants
+                                .find(topic.id(), resident)
+                                .filter(known -> known.role() == PARTY)
+                                .hasElement()
+                                .filter(party -> !party)
+                                .flatMap(free -> invitation.role() == MEMBER
+                                        ? participants.add(topic.id(), MEMBER, resident, "")
+                                        : participants.bind(invitation.id(), resident))));
     }
     /** Asks the author whether a statement may be shown to the other side. Fails if they have withheld it or have left. */
     @Transactional
     public Mono<Void> askToShare(long id, long statement) {
-        return topics.lock(id, OPEN, DECIDED).flatMap(topic -> topics.entry(statement)
-                .filter(entry -> entry.topicId() == id && entry.kind() == TopicEntry.Kind.STATEMENT)
-                .doOnNext(entry -> require(entry.isShareable(), "withheld", ""))
-                .filterWhen(entry -> topics.awaitConsent(statement))
-                .flatMap(entry -> ask(Objects.requireNonNull(entry.residentId()), topic, entry)));
+        return topics.lock(id, OPEN, DECIDED)
+                .flatMap(topic -> topics.entry(statement)
+                        .filter(entry -> entry.topicId() == id && entry.kind() == TopicEntry.Kind.STATEMENT)
+                        .doOnNext(entry -> require(entry.isShareable(), "withheld", ""))
+                        .filterWhen(entry -> topics.awaitConsent(statement))
+                        .flatMap(entry -> ask(Objects.requireNonNull(entry.residentId()), topic, entry)));
     }
 
     /**
@@ -202,10 +206,12 @@ public class NegotiationService implements JobHandler {
 
     @Override
     public Map<String, LongFunction<Mono<Void>>> jobs() {
-        return Map.of(FOLLOW_UP, id -> topics.find(id)
-                .filter(topic -> topic.status() == DECIDED)
-                .flatMap(topic -> notifications.send(
-                        participants.of(id, PARTY).mapNotNull(Participant::residentId),
-                        notices.notice(FOLLOW_UP, topic).asking(ChatQuestion.choice(FOLLOW_UP, id)))));
+        return Map.of(
+                FOLLOW_UP,
+                id -> topics.find(id)
+                        .filter(topic -> topic.status() == DECIDED)
+                        .flatMap(topic -> notifications.send(
+                                participants.of(id, PARTY).mapNotNull(Participant::residentId),
+                                notices.notice(FOLLOW_UP, topic).asking(ChatQuestion.choice(FOLLOW_UP, id)))));
     }
 }

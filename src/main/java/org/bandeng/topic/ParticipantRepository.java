@@ -53,8 +53,11 @@ public class ParticipantRepository implements PersonalDataStore, ParticipationSo
 
     /** Returns the colleagues of a closed topic who cannot open its page. */
     Flux<StaffMember> colleaguesWithoutLogin(long topic) {
-        return of(topic).mapNotNull(Participant::staffId).collectList().flatMapMany(ids -> staff.findActive()
-                .filter(member -> member.username().isEmpty() && ids.contains(member.id())));
+        return of(topic)
+                .mapNotNull(Participant::staffId)
+                .collectList()
+                .flatMapMany(ids ->
+                        staff.findActive().filter(member -> member.username().isEmpty() && ids.contains(member.id())));
     }
 
     /** Returns whether a resident takes part in a closed topic that has not ended. */

@@ -29,22 +29,25 @@ public class TopicRatings {
 
     /** Returns the participants, and as raters those who have rated only their ticket. */
     public Flux<Participant> participantsWithRaters(Topic topic) {
-        return participants.of(topic.id()).collectList().flatMapMany(stored -> surveys(topic)
-                .filter(survey -> survey.score() != null
-                        && stored.stream()
-                                .noneMatch(each -> each.role() == RATER
-                                        && survey.resident().equals(each.residentId())))
-                .map(survey -> new Participant(
-                        0,
-                        topic.id(),
-                        RATER,
-                        survey.resident(),
-                        null,
-                        "",
-                        null,
-                        false,
-                        Objects.requireNonNull(survey.score())))
-                .startWith(stored));
+        return participants
+                .of(topic.id())
+                .collectList()
+                .flatMapMany(stored -> surveys(topic)
+                        .filter(survey -> survey.score() != null
+                                && stored.stream()
+                                        .noneMatch(each -> each.role() == RATER
+                                                && survey.resident().equals(each.residentId())))
+                        .map(survey -> new Participant(
+                                0,
+                                topic.id(),
+                                RATER,
+                                survey.resident(),
+                                null,
+                                "",
+                                null,
+                                false,
+                                Objects.requireNonNull(survey.score())))
+                        .startWith(stored));
     }
 
     /** Returns the reporters whom a ticket has asked, so that the topic need not. */
@@ -56,8 +59,9 @@ public class TopicRatings {
         if (topic.closed() || topic.status() != Topic.Status.DONE) {
             return Flux.empty();
         }
-        return topics.decidedAt(topic.id()).flatMapMany(since -> topics.reports(topic.id())
-                .collectList()
-                .flatMapMany(reports -> surveys.aboutRepairs(reports, since)));
+        return topics.decidedAt(topic.id())
+                .flatMapMany(since -> topics.reports(topic.id())
+                        .collectList()
+                        .flatMapMany(reports -> surveys.aboutRepairs(reports, since)));
     }
 }

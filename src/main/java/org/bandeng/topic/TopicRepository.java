@@ -281,12 +281,13 @@ public class TopicRepository implements PlaceListener {
     }
 
     private Flux<ActionItem> withProgress(Flux<ActionItemRow> found, Predicate<TicketRepository.Progress> wanted) {
-        return found.collectList().flatMapMany(rows -> tickets.progressOf(
-                        rows.stream().map(ActionItemRow::ticketNumber).toList())
-                .flatMapMany(progress -> Flux.fromIterable(rows)
-                        .concatMap(row -> Mono.justOrEmpty(progress.get(row.ticketNumber))
-                                .filter(wanted)
-                                .map(row::with))));
+        return found.collectList()
+                .flatMapMany(rows -> tickets.progressOf(
+                                rows.stream().map(ActionItemRow::ticketNumber).toList())
+                        .flatMapMany(progress -> Flux.fromIterable(rows)
+                                .concatMap(row -> Mono.justOrEmpty(progress.get(row.ticketNumber))
+                                        .filter(wanted)
+                                        .map(row::with))));
     }
 
     private record ActionItemRow(

@@ -126,13 +126,14 @@ public class TopicService implements JobHandler {
      * topic's notifications are used up, or they would go there for nothing.
      */
     private Mono<Topic> setMeeting(Topic before, Topic.Meeting meeting, boolean withPoll) {
-        return topics.setMeeting(before.id(), meeting).delayUntil(topic -> participants
-                .excuseAll(before.id())
-                .collectList()
-                .filter(expected -> (!topic.mayNotify() || withPoll) && topic.awaitsMeeting(clock.instant()))
-                .flatMap(expected -> notifications.send(
-                        Flux.fromIterable(expected),
-                        notices.meeting(before, topic).expiringAt(meeting.at()))));
+        return topics.setMeeting(before.id(), meeting)
+                .delayUntil(topic -> participants
+                        .excuseAll(before.id())
+                        .collectList()
+                        .filter(expected -> (!topic.mayNotify() || withPoll) && topic.awaitsMeeting(clock.instant()))
+                        .flatMap(expected -> notifications.send(
+                                Flux.fromIterable(expected),
+                                notices.meeting(before, topic).expiringAt(meeting.at()))));
     }
 
     /** Makes a proposal public as it is. Any other topic stays unchanged. */
@@ -315,9 +316,12 @@ public class TopicService implements JobHandler {
 
     @Override
     public Map<String, LongFunction<Mono<Void>>> jobs() {
-        return Map.of(CLOSE_POLL, poll -> closePoll(poll)
-                .flatMap(tally -> topics.find(tally.poll().topicId())
-                        .flatMap(topic -> notices.toConvenor(
-                                topic, notices.notice("poll-ended", topic).with("list", tally.lines())))));
+        return Map.of(
+                CLOSE_POLL,
+                poll -> closePoll(poll)
+                        .flatMap(tally -> topics.find(tally.poll().topicId())
+                                .flatMap(topic -> notices.toConvenor(
+                                        topic,
+                                        notices.notice("poll-ended", topic).with("list", tally.lines())))));
     }
 }

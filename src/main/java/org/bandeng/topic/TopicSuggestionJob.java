@@ -39,14 +39,17 @@ class TopicSuggestionJob {
     Mono<Void> suggest() {
         return Mono.fromSupplier(() -> notices.forums().hot())
                 .filter(hot -> hot.tickets() > 0)
-                .flatMap(hot -> places.directory().flatMap(directory -> issues.hottest(TicketVisibility.ALL, HOTTEST)
-                        .filter(issue -> issue.open() > 0 && issue.people() >= hot.tickets())
-                        // The company's people read the topics of their estates.
-                        .filter(issue -> issue.tickets().stream().noneMatch(Ticket::aboutCompany))
-                        .filterWhen(issue -> isHot(issue, hot))
-                        .concatMap(issue -> suggest(
-                                issue, notices.forums().forum(hot.forum()).orElseThrow(), directory))
-                        .then()));
+                .flatMap(hot -> places.directory()
+                        .flatMap(directory -> issues.hottest(TicketVisibility.ALL, HOTTEST)
+                                .filter(issue -> issue.open() > 0 && issue.people() >= hot.tickets())
+                                // The company's people read the topics of their estates.
+                                .filter(issue -> issue.tickets().stream().noneMatch(Ticket::aboutCompany))
+                                .filterWhen(issue -> isHot(issue, hot))
+                                .concatMap(issue -> suggest(
+                                        issue,
+                                        notices.forums().forum(hot.forum()).orElseThrow(),
+                                        directory))
+                                .then()));
     }
 
     /** Counts people, because a neighbour who joins a ticket opens none. */

@@ -27,8 +27,10 @@ class PageAdvice {
         if (path.startsWith("/inbox")) {
             model.addAttribute("user", StaffUser.current())
                     .addAttribute("navigation", Navigation.at(path))
-                    .addAttribute("mayChangeShared", StaffUser.current().flatMap(user -> scopes.of(user.id())
-                            .map(user::mayChangeShared)));
+                    .addAttribute(
+                            "mayChangeShared",
+                            StaffUser.current()
+                                    .flatMap(user -> scopes.of(user.id()).map(user::mayChangeShared)));
         }
     }
 

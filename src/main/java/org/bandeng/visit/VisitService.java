@@ -199,8 +199,9 @@ public class VisitService implements JobHandler {
         Notice notice = change.with("name", recipient.details().name()).asConfidential();
         return visits.visitsOf(recipient)
                 .next()
-                .flatMap(latest -> names(
-                        colleagues(recipient).filter(each -> !each.equals(by)).filterWhen(each -> notifications
+                .flatMap(latest -> names(colleagues(recipient)
+                        .filter(each -> !each.equals(by))
+                        .filterWhen(each -> notifications
                                 .sendToStaff(each, notice.with("number", latest.id()))
                                 .map(told -> !told))))
                 .map(unreached -> notice.with("staff.name", unreached))
@@ -271,12 +272,11 @@ public class VisitService implements JobHandler {
     /** Notifies whoever must act, and returns the names of those whom WeChat cannot reach. The other colleague is then told in their place. */
     Mono<String> tell(Recipient recipient, Visit visit, @Nullable StaffId sender) {
         Notice notice = notice(recipient, visit);
-        List<StaffId> due =
-                switch (visit.status()) {
-                    case ASKED, WAITING, AGAIN -> List.of(recipient.stewardId());
-                    case CALL -> List.of(recipient.coordinatorId());
-                    default -> List.of(recipient.stewardId(), recipient.coordinatorId());
-                };
+        List<StaffId> due = switch (visit.status()) {
+            case ASKED, WAITING, AGAIN -> List.of(recipient.stewardId());
+            case CALL -> List.of(recipient.coordinatorId());
+            default -> List.of(recipient.stewardId(), recipient.coordinatorId());
+        };
         Flux<StaffId> others = colleagues(recipient).filter(each -> !each.equals(sender));
         return names(others.filter(due::contains)
                         .filterWhen(

@@ -126,11 +126,13 @@ public class WorryService implements JobHandler {
     /** Puts the other colleagues' current remarks before a reply, because a template carries no words. */
     public Mono<Notice> withRemarks(Notice reply, StaffId reader) {
         return visits.knownTo(reader)
-                .concatMap(recipient -> visits.visitsOf(recipient).take(2).concatMap(visit -> visits.remarksOf(visit)
-                        .filter(remark -> remark.isCurrent(visit, clock.instant())
-                                && !remark.staffId().equals(reader))
-                        .takeLast(REMARKS_IN_REPLY)
-                        .map(remark -> notifications.text(remarkNotice(recipient, visit, remark.words())))))
+                .concatMap(recipient -> visits.visitsOf(recipient)
+                        .take(2)
+                        .concatMap(visit -> visits.remarksOf(visit)
+                                .filter(remark -> remark.isCurrent(visit, clock.instant())
+                                        && !remark.staffId().equals(reader))
+                                .takeLast(REMARKS_IN_REPLY)
+                                .map(remark -> notifications.text(remarkNotice(recipient, visit, remark.words())))))
                 .collectList()
                 .filter(remarks -> !remarks.isEmpty())
                 .map(remarks -> Notice.of("visit-remarks")
@@ -192,8 +194,12 @@ public class WorryService implements JobHandler {
     public Map<String, LongFunction<Mono<Void>>> jobs() {
         LongFunction<Mono<Void>> callAll = id -> callAll(new StaffId(id));
         return Map.of(
-                Unnamed.FINDING.job(), callAll, Unnamed.WORRY.job(), callAll, Unnamed.BETWEEN.job(), id -> visitedBy(
-                                new StaffId(id))
+                Unnamed.FINDING.job(),
+                callAll,
+                Unnamed.WORRY.job(),
+                callAll,
+                Unnamed.BETWEEN.job(),
+                id -> visitedBy(new StaffId(id))
                         .concatMap(service::openUnplanned)
                         .then(callAll.apply(id)));
     }

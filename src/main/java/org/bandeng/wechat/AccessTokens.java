@@ -140,9 +140,10 @@ class AccessTokens {
     }
 
     private Mono<String> fetch(String refused) {
-        return requestOtherThan(refused).flatMap(shared -> redis.opsForValue()
-                .set(key(), json.writeValueAsString(shared), Duration.between(Instant.now(clock), shared.until))
-                .thenReturn(shared.token));
+        return requestOtherThan(refused)
+                .flatMap(shared -> redis.opsForValue()
+                        .set(key(), json.writeValueAsString(shared), Duration.between(Instant.now(clock), shared.until))
+                        .thenReturn(shared.token));
     }
 
     private boolean expiresSoon(CachedToken shared) {

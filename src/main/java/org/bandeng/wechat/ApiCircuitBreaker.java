@@ -162,18 +162,17 @@ public class ApiCircuitBreaker {
                 && ErrorCategory.of(problem.errcode()) == ErrorCategory.REFRESH_TOKEN;
         ErrorCategory meaning = wrongSecret ? ErrorCategory.TELL_STAFF : ErrorCategory.of(problem.errcode());
         boolean ours = meaning == ErrorCategory.BAD_REQUEST || meaning == ErrorCategory.CONTENT_BLOCKED;
-        Mono<Void> close =
-                switch (meaning) {
-                    case TELL_STAFF ->
-                        block(
-                                wrongSecret || affectsWholeAccount(problem.errcode()) ? "all" : path,
-                                problem,
-                                CONFIG_ERROR_BLOCK);
-                    case TEMPLATE_GONE -> block(path + part, problem, CONFIG_ERROR_BLOCK);
-                    case DAILY_QUOTA -> ofToken ? recordProblem(path, problem) : block(path, problem, untilMidnight());
-                    case SLOW_DOWN -> ofToken ? recordProblem(path, problem) : block(path, problem, A_MINUTE);
-                    default -> ours ? recordProblem(path, problem) : Mono.empty();
-                };
+        Mono<Void> close = switch (meaning) {
+            case TELL_STAFF ->
+                block(
+                        wrongSecret || affectsWholeAccount(problem.errcode()) ? "all" : path,
+                        problem,
+                        CONFIG_ERROR_BLOCK);
+            case TEMPLATE_GONE -> block(path + part, problem, CONFIG_ERROR_BLOCK);
+            case DAILY_QUOTA -> ofToken ? recordProblem(path, problem) : block(path, problem, untilMidnight());
+            case SLOW_DOWN -> ofToken ? recordProblem(path, problem) : block(path, problem, A_MINUTE);
+            default -> ours ? recordProblem(path, problem) : Mono.empty();
+        };
         return close.onErrorResume(away -> Mono.empty());
     }
 

@@ -205,8 +205,9 @@ public class MessageTemplates implements NoticeTemplates, ReleaseCheck, SmartIni
         }
         YamlFile file = new YamlFile(name);
         List<Definition> declared = new ArrayList<>();
-        file.read(text).ifPresent(top -> top.names()
-                .forEach(each -> declared(top, each).ifPresent(declared::add)));
+        file.read(text)
+                .ifPresent(
+                        top -> top.names().forEach(each -> declared(top, each).ifPresent(declared::add)));
         List<Problem> problems = file.problems();
         if (!problems.isEmpty()) {
             throw new ProblemsException(problems);

@@ -51,10 +51,11 @@ public class PlaceQrCodes {
             return Mono.error(new IllegalStateException(
                     "This account may not create QR codes; print the door codes to type at /inbox/qr"));
         }
-        return places.directory().flatMap(directory -> all().flatMap(urls -> Flux.fromIterable(placesIn(directory))
-                .filter(place -> !urls.containsKey(place.id()))
-                .concatMap(this::create)
-                .count()));
+        return places.directory()
+                .flatMap(directory -> all().flatMap(urls -> Flux.fromIterable(placesIn(directory))
+                        .filter(place -> !urls.containsKey(place.id()))
+                        .concatMap(this::create)
+                        .count()));
     }
 
     private Mono<PlaceId> create(Place place) {

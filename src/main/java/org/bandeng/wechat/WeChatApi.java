@@ -55,12 +55,11 @@ public class WeChatApi {
     }
 
     Mono<Boolean> isBlocked(DeliveryRoute route) {
-        String path =
-                switch (route.channel()) {
-                    case TEMPLATE -> TEMPLATE_SEND;
-                    case SUBSCRIBE -> SUBSCRIBE_SEND;
-                    case SERVICE, PASSIVE, WECOM -> CUSTOM_SEND;
-                };
+        String path = switch (route.channel()) {
+            case TEMPLATE -> TEMPLATE_SEND;
+            case SUBSCRIBE -> SUBSCRIBE_SEND;
+            case SERVICE, PASSIVE, WECOM -> CUSTOM_SEND;
+        };
         return circuitBreaker.isBlocked(path, route.templateId());
     }
 
@@ -128,9 +127,11 @@ public class WeChatApi {
     Mono<JsonNode> menu() {
         String path = "/cgi-bin/menu/get";
         // Having no menu is an answer, and must not be recorded as a fault of the connection.
-        return call(path, token -> http.get(path, token, Map.of())
-                        .onErrorComplete(
-                                problem -> problem instanceof WeChatException none && none.errcode() == NO_MENU))
+        return call(
+                        path,
+                        token -> http.get(path, token, Map.of())
+                                .onErrorComplete(problem ->
+                                        problem instanceof WeChatException none && none.errcode() == NO_MENU))
                 .map(answer -> answer.path("menu"));
     }
 
@@ -185,9 +186,12 @@ public class WeChatApi {
     }
 
     private <T> Mono<T> retryingToken(Function<String, Mono<T>> call) {
-        return wrapTokenError(tokens.token()).flatMap(token -> call.apply(token)
-                .onErrorResume(WeChatApi::isTokenRefused, refused -> wrapTokenError(tokens.replaceRejected(token))
-                        .flatMap(call)));
+        return wrapTokenError(tokens.token())
+                .flatMap(token -> call.apply(token)
+                        .onErrorResume(
+                                WeChatApi::isTokenRefused,
+                                refused -> wrapTokenError(tokens.replaceRejected(token))
+                                        .flatMap(call)));
     }
 
     private void count(WeChatException problem) {

@@ -42,12 +42,14 @@ class WeChatHttp {
         this.account = account;
         this.json = json;
         this.timeout = properties.callTimeout();
-        ReactorClientHttpConnector connector = new ReactorClientHttpConnector(netty, http -> http.option(
-                        ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-                .responseTimeout(timeout)
-                // Reactor Netty would otherwise retry after a broken connection, and the resident would get the message
-                // twice.
-                .disableRetry(true));
+        ReactorClientHttpConnector connector = new ReactorClientHttpConnector(
+                netty,
+                http -> http.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                        .responseTimeout(timeout)
+                        // Reactor Netty would otherwise retry after a broken connection, and the resident would get the
+                        // message
+                        // twice.
+                        .disableRetry(true));
         this.client = builder.clone()
                 .clientConnector(connector)
                 .codecs(codecs -> codecs.defaultCodecs().maxInMemorySize(MediaSource.MAX_BYTES))

@@ -122,8 +122,10 @@ class DutyHoursTest {
     @Tag(Tags.FUZZING)
     @Property(seed = "1", tries = 500)
     void theCalendarReadsWhateverIsWritten(@ForAll("texts") String written) {
-        DutyHours.read(written).ifPresent(read -> assertThat(BusinessCalendar.parseDutyHours(read))
-                .hasValueSatisfying(calendar -> assertThat(calendar.hasHours()).isTrue()));
+        DutyHours.read(written)
+                .ifPresent(read -> assertThat(BusinessCalendar.parseDutyHours(read))
+                        .hasValueSatisfying(
+                                calendar -> assertThat(calendar.hasHours()).isTrue()));
     }
 
     @Provide

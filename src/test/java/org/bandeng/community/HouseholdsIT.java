@@ -261,8 +261,9 @@ class HouseholdsIT extends EmptyOffice {
         program.bean(ResidentRepository.class)
                 .scheduleErasure(resident(jiang).id(), Instant.EPOCH)
                 .block();
-        await("the erasure").until(() -> program.value("select count(*) from flat_confirmation")
-                .equals(0L));
+        await("the erasure")
+                .until(() ->
+                        program.value("select count(*) from flat_confirmation").equals(0L));
         assertThat(page(flat("翠竹苑5号楼1单元", "302")).select("#links li")).isEmpty();
     }
 

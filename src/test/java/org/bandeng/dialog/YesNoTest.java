@@ -17,11 +17,13 @@ class YesNoTest {
     @Test
     void whatConfirmsIsAYesToEveryQuestion() {
 
-        assertThat(TEXTS.listed("yes")).isNotEmpty().allSatisfy(word -> assertThat(new YesNo[] {
-                    YesNo.of(word), YesNo.inOwnWords(word), YesNo.toJoining(word), YesNo.toDanger(word, TEXTS)
-                })
-                .as(word)
-                .containsOnly(YesNo.YES));
+        assertThat(TEXTS.listed("yes"))
+                .isNotEmpty()
+                .allSatisfy(word -> assertThat(new YesNo[] {
+                            YesNo.of(word), YesNo.inOwnWords(word), YesNo.toJoining(word), YesNo.toDanger(word, TEXTS)
+                        })
+                        .as(word)
+                        .containsOnly(YesNo.YES));
     }
 
     @ParameterizedTest

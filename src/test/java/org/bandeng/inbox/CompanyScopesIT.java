@@ -168,8 +168,9 @@ class CompanyScopesIT extends TownStories {
             Stream.of("/inbox?text=", "/inbox/tickets.csv?text=", "/inbox/residents?text=")
                     .forEach(search -> pages.add(search + URLEncoder.encode(secret, UTF_8)));
         }
-        secrets.tickets().forEach(number -> Stream.of("topics", "activities", "outages")
-                .forEach(form -> pages.add("/inbox/" + form + "?tickets=" + number)));
+        secrets.tickets()
+                .forEach(number -> Stream.of("topics", "activities", "outages")
+                        .forEach(form -> pages.add("/inbox/" + form + "?tickets=" + number)));
         pages.addAll(figures());
         pages.addAll(List.of("/inbox/residents?text=3", "/inbox/figures/ratings.xlsx"));
         assertThat(pages).hasSizeGreaterThan(150);
@@ -369,8 +370,9 @@ class CompanyScopesIT extends TownStories {
                     .contains(repair.toString())
                     .doesNotContain(secrets.all());
         } finally {
-            webhooks.all().block().forEach(webhook -> webhooks.delete(webhook.id())
-                    .block());
+            webhooks.all()
+                    .block()
+                    .forEach(webhook -> webhooks.delete(webhook.id()).block());
             receiver.stop();
         }
     }

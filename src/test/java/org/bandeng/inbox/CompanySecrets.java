@@ -50,8 +50,9 @@ final class CompanySecrets {
         complaint = customer.reports("我要向社区举报物业的韩经理吃回扣");
         customer.sendsPicture("media-of-a-secret");
         customer.says("编号" + complaint + " 补充一下，他还收了两条烟");
-        await("the picture").until(() -> !program.rows("select 1 from media where status = 'stored'")
-                .isEmpty());
+        await("the picture")
+                .until(() -> !program.rows("select 1 from media where status = 'stored'")
+                        .isEmpty());
         posts(complaint, "note", "note=先别声张");
 
         TestResident critic = livingAt("幸福里5号楼1单元302");

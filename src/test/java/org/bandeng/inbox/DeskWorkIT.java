@@ -170,11 +170,12 @@ class DeskWorkIT {
         wangFang.does(TicketAction.ACCEPT, second, "");
 
         StringBuilder confirmed = new StringBuilder();
-        preview.select("form[action='/inbox/bulk'] input[type=hidden]").forEach(field -> confirmed
-                .append(field.attr("name"))
-                .append('=')
-                .append(encoded(field.val()))
-                .append('&'));
+        preview.select("form[action='/inbox/bulk'] input[type=hidden]")
+                .forEach(field -> confirmed
+                        .append(field.attr("name"))
+                        .append('=')
+                        .append(encoded(field.val()))
+                        .append('&'));
         Document result =
                 Jsoup.parse(clerk.postForm("/inbox/bulk", confirmed.toString()).body());
 

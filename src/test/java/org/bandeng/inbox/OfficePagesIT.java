@@ -67,9 +67,10 @@ class OfficePagesIT {
                 .isNotEmpty()
                 .map(link -> link.substring(1))
                 .isSubsetOf(ids);
-        assertThat(manual.select("main img").eachAttr("src")).isNotEmpty().allSatisfy(picture -> assertThat(
-                        clerk.get(picture).headers().firstValue("content-type"))
-                .contains("image/png"));
+        assertThat(manual.select("main img").eachAttr("src"))
+                .isNotEmpty()
+                .allSatisfy(picture -> assertThat(clerk.get(picture).headers().firstValue("content-type"))
+                        .contains("image/png"));
     }
 
     @Test

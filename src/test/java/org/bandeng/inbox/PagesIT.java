@@ -323,8 +323,9 @@ class PagesIT {
             desk.keys("r");
             desk.keys("马上");
             assertThat(desk.script("return document.activeElement.id")).isEqualTo("reply");
-            await("the draft").until(() -> program.value("select count(*) from reply_draft where content = '马上'")
-                    .equals(1L));
+            await("the draft")
+                    .until(() -> program.value("select count(*) from reply_draft where content = '马上'")
+                            .equals(1L));
             desk.go(program.address() + "/inbox/tickets/" + number);
             assertThat(desk.script("return document.getElementById('reply').value"))
                     .isEqualTo("马上");
@@ -366,9 +367,10 @@ class PagesIT {
     @Test
     void picturesOpenOnThePageOneAfterTheOther() throws Exception {
         auntLi.sendsPicture("media-of-the-evening");
-        await("both pictures").until(() -> program.value(
-                        "select count(*) from media where status = 'stored' and resident_id = " + resident)
-                .equals(2L));
+        await("both pictures")
+                .until(() -> program.value(
+                                "select count(*) from media where status = 'stored' and resident_id = " + resident)
+                        .equals(2L));
         try (Browser desk = Browser.open(PC)) {
             desk.go(program.address() + "/inbox/tickets/" + number).logIn("admin");
             desk.awaitPicture("#thread a[data-photo] img");

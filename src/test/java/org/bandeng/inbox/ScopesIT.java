@@ -60,9 +60,10 @@ class ScopesIT {
         elsewhere = auntLi.reports("3号楼2单元楼" + SECRET);
         auntLi.sendsPicture("media-of-a-secret");
         resident = (long) program.value("select id from resident where open_id = '" + auntLi.openId() + "'");
-        await("the picture").until(() -> program.value(
-                        "select count(*) from media where status = 'stored' and resident_id = " + resident)
-                .equals(1L));
+        await("the picture")
+                .until(() -> program.value(
+                                "select count(*) from media where status = 'stored' and resident_id = " + resident)
+                        .equals(1L));
         medium = (long) program.value("select id from media where resident_id = " + resident);
         theBenchOfBuildingThree();
     }

@@ -325,8 +325,9 @@ class WorkbenchIT extends TownStories {
                   username: 'admin', password, _csrf: new DOMParser().parseFromString(page, 'text/html').querySelector('[name=_csrf]').value }) })).then(() => true)""", Staff.PASSWORD);
         desk.click("[action='/inbox/staff'][method=post] button");
 
-        await("the account").until(() -> !program.rows("select 1 from staff where username = 'patient'")
-                .isEmpty());
+        await("the account")
+                .until(() -> !program.rows("select 1 from staff where username = 'patient'")
+                        .isEmpty());
     }
 
     @Test

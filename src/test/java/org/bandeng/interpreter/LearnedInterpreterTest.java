@@ -108,9 +108,10 @@ class LearnedInterpreterTest {
 
         assertThat(new CommandPolicy(situation, message, readings).decide().commands())
                 .singleElement()
-                .isInstanceOfSatisfying(DialogCommand.Start.class, start -> assertThat(
-                                start.request().analysis().further())
-                        .hasSize(reports - 1));
+                .isInstanceOfSatisfying(
+                        DialogCommand.Start.class,
+                        start ->
+                                assertThat(start.request().analysis().further()).hasSize(reports - 1));
     }
 
     @ParameterizedTest

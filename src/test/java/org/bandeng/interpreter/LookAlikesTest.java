@@ -77,17 +77,19 @@ class LookAlikesTest {
     void aDetailIsOnlyNoted(String script, String report, String text) {
         assertThat(decide(ticket(script, report, "'told':'1m'"), text).commands())
                 .singleElement()
-                .isInstanceOfSatisfying(FollowUpCommand.Comment.class, comment -> assertThat(comment.reply())
-                        .isEqualTo("detail"));
+                .isInstanceOfSatisfying(
+                        FollowUpCommand.Comment.class,
+                        comment -> assertThat(comment.reply()).isEqualTo("detail"));
     }
 
     @ParameterizedTest
     @CsvSource({"不用来了 是我没摸到开关 亮的", "别来了 是我自己没按对 灯没坏"})
     void anOwnMistakeOffersToEndTheTicket(String text) {
         assertThat(decide(ticket("lighting", "2楼灯不亮", "'told':'1m'"), text))
-                .isInstanceOfSatisfying(Decision.Confirm.class, confirm -> assertThat(
-                                confirm.question().kind())
-                        .isIn(Confirmation.Kind.WITHDRAW, Confirmation.Kind.SOLVED));
+                .isInstanceOfSatisfying(
+                        Decision.Confirm.class,
+                        confirm -> assertThat(confirm.question().kind())
+                                .isIn(Confirmation.Kind.WITHDRAW, Confirmation.Kind.SOLVED));
     }
 
     @ParameterizedTest

@@ -80,8 +80,9 @@ class ScheduleBuilderTest {
         Situation situation = new TurnSituation(null, true, false, null, null, jobs, null)
                 .toSituation(RELEASE.scripts(), RELEASE.notices(), READER);
 
-        assertThat(commands(situation, text)).isNotEmpty().noneMatch(command -> command.toString()
-                .contains("1003"));
+        assertThat(commands(situation, text))
+                .isNotEmpty()
+                .noneMatch(command -> command.toString().contains("1003"));
     }
 
     @ParameterizedTest

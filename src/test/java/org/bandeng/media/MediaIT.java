@@ -104,9 +104,10 @@ class MediaIT {
     }
 
     private void awaitMedia(String state) {
-        await(state).until(() -> program.value(
-                        "select count(*) from media m join resident r on r.id = m.resident_id where m.%s and r.open_id = '%s'"
-                                .formatted(state, auntLi.openId()))
-                .equals(1L));
+        await(state)
+                .until(() -> program.value(
+                                "select count(*) from media m join resident r on r.id = m.resident_id where m.%s and r.open_id = '%s'"
+                                        .formatted(state, auntLi.openId()))
+                        .equals(1L));
     }
 }

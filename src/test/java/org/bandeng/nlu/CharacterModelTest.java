@@ -76,8 +76,9 @@ class CharacterModelTest {
 
         CharacterModel model = CharacterModel.train(EXAMPLES, false).retrain(others, false);
 
-        assertThat(model.probabilities("电梯又停了")).hasSize(2).satisfies(probabilities -> assertThat(
-                        probabilities.get("lift"))
-                .isGreaterThan(probabilities.get("water")));
+        assertThat(model.probabilities("电梯又停了"))
+                .hasSize(2)
+                .satisfies(probabilities ->
+                        assertThat(probabilities.get("lift")).isGreaterThan(probabilities.get("water")));
     }
 }

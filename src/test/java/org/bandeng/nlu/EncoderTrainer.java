@@ -62,9 +62,12 @@ final class EncoderTrainer {
         for (int i = 0; i < weights.length; i++) {
             System.arraycopy(weights[i], 0, rows, i * NUMBERS, NUMBERS - 1);
         }
-        return LinearModel.of(terms, bias.length, output -> IntStream.rangeClosed(0, terms.size())
-                .mapToDouble(term -> term < terms.size() ? rows[term * bias.length + output] : bias[output])
-                .toArray());
+        return LinearModel.of(
+                terms,
+                bias.length,
+                output -> IntStream.rangeClosed(0, terms.size())
+                        .mapToDouble(term -> term < terms.size() ? rows[term * bias.length + output] : bias[output])
+                        .toArray());
     }
 
     /** Returns the first {@code NUMBERS - 1} principal components as columns. */

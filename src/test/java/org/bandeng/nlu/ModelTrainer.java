@@ -309,8 +309,9 @@ final class ModelTrainer {
     }
 
     private static Stream<LabelledTurn> withoutDanger() {
-        return LabelledTurn.shipped().stream().filter(turn -> turn.readings().get(0).stream()
-                .noneMatch(label -> label.verb() == Verb.RAISE_ALARM || label.verb() == Verb.UPDATE_EMERGENCY));
+        return LabelledTurn.shipped().stream()
+                .filter(turn -> turn.readings().get(0).stream()
+                        .noneMatch(label -> label.verb() == Verb.RAISE_ALARM || label.verb() == Verb.UPDATE_EMERGENCY));
     }
 
     private static Map<String, List<String>> ordinary() {

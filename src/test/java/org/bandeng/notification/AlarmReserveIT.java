@@ -92,8 +92,10 @@ class AlarmReserveIT extends TownStories {
         program.rows("delete from service_window where resident_id = " + idOf(fitterZhao));
         List<TicketNumber> repairs = repairs(6);
         TicketNumber fire = TestResident.numberIn(TestResident.of(program).says(FIRE));
-        await("passed on").until(() -> !staffId("赵师傅")
-                .equals(String.valueOf(program.value("select coalesce(assignee_id, 0) from ticket where urgent"))));
+        await("passed on")
+                .until(() -> !staffId("赵师傅")
+                        .equals(String.valueOf(
+                                program.value("select coalesce(assignee_id, 0) from ticket where urgent"))));
         assertThat(pushes()).isEmpty();
 
         fitterZhao.says("在");

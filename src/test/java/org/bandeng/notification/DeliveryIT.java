@@ -75,10 +75,11 @@ class DeliveryIT {
 
         weChat.works();
         // Without the default listener, only the relay's own timer finds the message.
-        await().conditionEvaluationListener(condition -> {}).until(() -> program.value(
-                        "select count(*) from delivery d join resident r on r.id = d.resident_id where d.status = 'pending' and r.open_id = '%s'"
-                                .formatted(auntLi.openId()))
-                .equals(0L));
+        await().conditionEvaluationListener(condition -> {})
+                .until(() -> program.value(
+                                "select count(*) from delivery d join resident r on r.id = d.resident_id where d.status = 'pending' and r.open_id = '%s'"
+                                        .formatted(auntLi.openId()))
+                        .equals(0L));
         awaitDelivery("sent", null);
         weChat.awaitPush(auntLi.openId(), "已接单");
     }
@@ -140,9 +141,10 @@ class DeliveryIT {
         wangFang.does(TicketAction.RESOLVE, number, "换了新灯泡");
         awaitDelivery("sent", null);
 
-        assertThat(weChat.postsTo(SUBSCRIBE, auntLi.openId())).singleElement().satisfies(body -> assertThat(
-                        body.at("/data/thing3/value").asString())
-                .isEqualTo("换了新灯泡"));
+        assertThat(weChat.postsTo(SUBSCRIBE, auntLi.openId()))
+                .singleElement()
+                .satisfies(body ->
+                        assertThat(body.at("/data/thing3/value").asString()).isEqualTo("换了新灯泡"));
         wangFang.does(TicketAction.REOPEN, number, "");
         wangFang.does(TicketAction.ACCEPT, number, "");
         wangFang.does(TicketAction.RESOLVE, number, "又换了一次");
@@ -300,13 +302,16 @@ class DeliveryIT {
         TicketNumber number = reports();
         wangFang.shows(number, FakeWeChat.JPEG);
 
-        await("the picture").until(() -> weChat.postsTo("/cgi-bin/message/custom/send", auntLi.openId()).stream()
-                .anyMatch(body -> body.at("/image/media_id").asString("").equals("UPLOADED")));
-        assertThat(weChat.postsTo("/cgi-bin/media/upload")).singleElement().satisfies(upload -> assertThat(
-                        ImageIO.read(new ByteArrayInputStream(
+        await("the picture")
+                .until(() -> weChat.postsTo("/cgi-bin/message/custom/send", auntLi.openId()).stream()
+                        .anyMatch(
+                                body -> body.at("/image/media_id").asString("").equals("UPLOADED")));
+        assertThat(weChat.postsTo("/cgi-bin/media/upload"))
+                .singleElement()
+                .satisfies(upload -> assertThat(ImageIO.read(new ByteArrayInputStream(
                                         upload.getPart("media").getBody().asBytes()))
                                 .getWidth())
-                .isEqualTo(160));
+                        .isEqualTo(160));
         assertThat(weChat.postsTo("/cgi-bin/media/upload")).allMatch(upload -> upload.containsHeader("Content-Length"));
         awaitDelivery("sent", null);
     }
@@ -370,8 +375,9 @@ class DeliveryIT {
         wangFang.does(TicketAction.ACCEPT, number, "");
 
         awaitDelivery("sent", null);
-        assertThat(weChat.sendings()).last().satisfies(request -> assertThat(request.getUrl())
-                .contains("access_token=FRESH_TOKEN"));
+        assertThat(weChat.sendings())
+                .last()
+                .satisfies(request -> assertThat(request.getUrl()).contains("access_token=FRESH_TOKEN"));
         weChat.on(post(urlPathEqualTo("/cgi-bin/message/custom/send"))
                 .withQueryParam("access_token", equalTo("FRESH_TOKEN"))
                 .willReturn(okJson("""
@@ -410,13 +416,15 @@ class DeliveryIT {
 
     /** Waits until the resident's last push has the status and its problem text contains the reason. */
     private void awaitDelivery(String status, String reason) {
-        await(status + " " + reason).untilAsserted(() -> assertThat(program.rows(
-                        "select d.status, coalesce(d.problem, '') as problem from delivery d join resident r on r.id = d.resident_id"
-                                + " join message m on m.id = d.message_id"
-                                + " where r.open_id = '%s' and m.author <> 'bot' order by d.message_id desc limit 1"
-                                        .formatted(auntLi.openId())))
-                .singleElement()
-                .satisfies(row -> assertThat(row).containsEntry("status", status))
-                .satisfies(row -> assertThat((String) row.get("problem")).contains(reason == null ? "" : reason)));
+        await(status + " " + reason)
+                .untilAsserted(() -> assertThat(program.rows(
+                                "select d.status, coalesce(d.problem, '') as problem from delivery d join resident r on r.id = d.resident_id"
+                                        + " join message m on m.id = d.message_id"
+                                        + " where r.open_id = '%s' and m.author <> 'bot' order by d.message_id desc limit 1"
+                                                .formatted(auntLi.openId())))
+                        .singleElement()
+                        .satisfies(row -> assertThat(row).containsEntry("status", status))
+                        .satisfies(
+                                row -> assertThat((String) row.get("problem")).contains(reason == null ? "" : reason)));
     }
 }

@@ -120,9 +120,10 @@ class CallsForHelpIT {
         assertThat(page("/inbox/setup").select("#step-robot.setup-todo").text()).contains("93000");
         assertThat(page(PAGE).text()).contains("93000").doesNotContain("接上了");
         assertThat(page("/inbox").select("#robot-failing").text()).contains("93000");
-        await("the failure outlasts a restart").until(() -> new RobotStatus(program.bean(StoredSettings.class))
-                .failure()
-                .contains("93000"));
+        await("the failure outlasts a restart")
+                .until(() -> new RobotStatus(program.bean(StoredSettings.class))
+                        .failure()
+                        .contains("93000"));
 
         WECHAT.answers(GROUP, 0, "ok");
         admin.fillIn(page(PAGE), PAGE + "/test");

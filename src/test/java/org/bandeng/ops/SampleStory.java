@@ -102,8 +102,9 @@ public final class SampleStory {
     }
 
     private String awaitRows(String sql, List<String> wanted) {
-        await(sql).atMost(Patience.LIMIT).untilAsserted(() -> assertThat(stores.query(sql))
-                .contains(wanted));
+        await(sql)
+                .atMost(Patience.LIMIT)
+                .untilAsserted(() -> assertThat(stores.query(sql)).contains(wanted));
         return stores.query(sql);
     }
 

@@ -320,9 +320,10 @@ class ReportStoriesIT extends FigureStories {
         for (String words : List.of("楼道好久没人打扫", "楼道一直没人打扫，很脏")) {
             wangFang.registersFor(caller.openId(), "sanitation", "8号楼1单元", words);
         }
-        await("the issues").until(() -> program.rows(
-                        "select 1 from ticket where issue_id is null and category = 'sanitation' and not words_forgotten")
-                .isEmpty());
+        await("the issues")
+                .until(() -> program.rows(
+                                "select 1 from ticket where issue_id is null and category = 'sanitation' and not words_forgotten")
+                        .isEmpty());
 
         assertThat(page(WEEK + "?of=" + today()).select("tr:contains(件在办)").eachText())
                 .map(row -> row.replaceFirst(" \\d+, \\d+", ""))
@@ -333,9 +334,10 @@ class ReportStoriesIT extends FigureStories {
         TestResident resident = TestResident.of(program);
         TicketNumber number = resident.reports(words);
         resident.sendsPicture("before-" + number);
-        await("the photo").until(() -> !program.rows(
-                        "select 1 from media where status = 'stored' and resident_id = " + idOf(resident))
-                .isEmpty());
+        await("the photo")
+                .until(() -> !program.rows(
+                                "select 1 from media where status = 'stored' and resident_id = " + idOf(resident))
+                        .isEmpty());
         clock.goOn(Duration.ofMinutes(10));
         wangFang.does(TicketAction.ACCEPT, number, "");
         clock.goOn(Duration.ofMinutes(5));

@@ -141,9 +141,13 @@ final class RecomputedFigures {
                 opened);
         assertRate(shown.apply("按时率"), onTime, both(onTime, where(chosen.and(entry -> within(entry.row.get("超时起"))))));
         assertSatisfied(shown.apply("满意率"), mark -> chosen.test(mark.entry));
-        assertMedian(shown.apply("接单用时"), opened.stream().flatMap(entry -> entry.events(TicketAction.ACCEPT).stream()
-                .limit(1)
-                .map(accept -> Duration.between(entry.history.get(0).at(), accept.at()))));
+        assertMedian(
+                shown.apply("接单用时"),
+                opened.stream()
+                        .flatMap(entry -> entry.events(TicketAction.ACCEPT).stream()
+                                .limit(1)
+                                .map(accept ->
+                                        Duration.between(entry.history.get(0).at(), accept.at()))));
         assertMedian(
                 shown.apply("办结用时"),
                 finished.stream()

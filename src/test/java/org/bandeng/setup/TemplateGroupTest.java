@@ -98,8 +98,9 @@ class TemplateGroupTest {
     })
     void whatWeChatWouldRefuseIsNotSaved(String key, String source, String text, String code) {
         assertThatThrownBy(() -> group("work").writeInto(SHIPPED, "OURS", List.of(new Filling(key, source, text))))
-                .isInstanceOfSatisfying(ValidationException.class, refused -> assertThat(refused.code())
-                        .isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        ValidationException.class,
+                        refused -> assertThat(refused.code()).isEqualTo(code));
     }
 
     @Test

@@ -36,9 +36,10 @@ final class EstatesHaveEvidence implements Invariant {
                         outcome.violation("a ticket is at an estate without evidence", ticket, ticket.place()));
             }
         }
-        outcome.turns().forEach(turn -> ESTATES.stream()
-                .filter(turn.words()::contains)
-                .forEach(estate -> named.put(turn.person(), new Named(estate, stepBegan))));
+        outcome.turns()
+                .forEach(turn -> ESTATES.stream()
+                        .filter(turn.words()::contains)
+                        .forEach(estate -> named.put(turn.person(), new Named(estate, stepBegan))));
         stepBegan = outcome.now();
     }
 

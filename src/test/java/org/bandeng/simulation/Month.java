@@ -148,8 +148,9 @@ final class Month {
                                         .map(ticket -> ticket.number() + " " + outcome.eventsOf(ticket))
                                         .toList()),
                         outcome.turns().stream().map(turn -> "    from " + turn.person() + ": " + turn.words()),
-                        outcome.traffic().arrived().entrySet().stream().flatMap(phone -> phone.getValue().stream()
-                                .map(arrival -> line("to " + phone.getKey(), arrival.text()))),
+                        outcome.traffic().arrived().entrySet().stream()
+                                .flatMap(phone -> phone.getValue().stream()
+                                        .map(arrival -> line("to " + phone.getKey(), arrival.text()))),
                         outcome.messages().stream()
                                 .filter(outcome.traffic().waiting()::contains)
                                 .map(message -> line(

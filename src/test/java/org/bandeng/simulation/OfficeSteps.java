@@ -110,8 +110,9 @@ final class OfficeSteps {
                         .on(TicketState::isOpen)
                         .causing("resolve")
                         .does(move -> calls(move, "resolve", Map.of("note", "热线回访说修好了"))),
-                StepKind.of("api-read", 2).on(ticket -> true).does(move -> move.town()
-                        .viewerReads("/tickets/" + move.number())));
+                StepKind.of("api-read", 2)
+                        .on(ticket -> true)
+                        .does(move -> move.town().viewerReads("/tickets/" + move.number())));
     }
 
     private static StepKind clerk(String name, int weight, Predicate<TicketState> suits, String event) {

@@ -63,13 +63,12 @@ final class StepChooser {
             return open < MOST_OPEN_TICKETS ? List.of("t" + ++reports) : List.of();
         }
         if (kind.suits() == null) {
-            boolean possible =
-                    switch (kind.name()) {
-                        case "end-outage" -> month.hasOutage();
-                        case "wechat-fails" -> !month.isWeChatFailing();
-                        case "wait-for-wechat" -> month.isWeChatFailing();
-                        default -> true;
-                    };
+            boolean possible = switch (kind.name()) {
+                case "end-outage" -> month.hasOutage();
+                case "wechat-fails" -> !month.isWeChatFailing();
+                case "wait-for-wechat" -> month.isWeChatFailing();
+                default -> true;
+            };
             return possible ? List.of(Step.NONE) : List.of();
         }
         // Only one's own last action can be undone.

@@ -121,8 +121,10 @@ record Wording(String text, LocalDateTime now) {
     }
 
     boolean names(LocalDateTime visit) {
-        return ANY_VISIT.matcher(text).results().anyMatch(found -> date(found.group(1), found.group(2))
-                .equals(visit.toLocalDate()));
+        return ANY_VISIT
+                .matcher(text)
+                .results()
+                .anyMatch(found -> date(found.group(1), found.group(2)).equals(visit.toLocalDate()));
     }
 
     boolean offersJob() {

@@ -165,8 +165,9 @@ class SpreadsheetsTest {
 
     private static void assertRefused(byte[] bytes, Reason reason) {
         assertThatThrownBy(() -> Spreadsheets.read(bytes))
-                .isInstanceOfSatisfying(UnreadableSpreadsheetException.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        UnreadableSpreadsheetException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 
     private static List<String> cells(byte[] bytes) {

@@ -46,10 +46,11 @@ class DialogCommandsTest {
         assertThat(report.get("notes"))
                 .as("examples that are taken for another matter")
                 .hasSizeLessThan(100);
-        assertThat(report.get("explored")).hasSizeGreaterThan(30).allSatisfy(each -> assertThat(
-                        each.get("whole").asBoolean())
-                .as(each.get("dialog").asString())
-                .isTrue());
+        assertThat(report.get("explored"))
+                .hasSizeGreaterThan(30)
+                .allSatisfy(each -> assertThat(each.get("whole").asBoolean())
+                        .as(each.get("dialog").asString())
+                        .isTrue());
     }
 
     @Test

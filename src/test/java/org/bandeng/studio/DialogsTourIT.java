@@ -145,8 +145,9 @@ class DialogsTourIT {
         String before = Files.readString(file);
         Files.writeString(file, before + "  - end:\n  - say: 再见\n");
         await().until(() -> dialogs.refused() != null);
-        assertThat(dialogs.refused().problems()).singleElement().satisfies(problem -> assertThat(problem.message())
-                .contains("never reached"));
+        assertThat(dialogs.refused().problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.message()).contains("never reached"));
         assertThat(dialogs.release().texts()).containsEntry("pets.yaml", before);
 
         Files.writeString(file, before.replace("title: ", "title: 家养"));

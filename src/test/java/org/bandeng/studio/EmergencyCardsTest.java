@@ -220,10 +220,12 @@ class EmergencyCardsTest {
     void nobodyIsSentPastAKnife() {
         reply("爸爸在打妈妈", "他拿刀了");
 
-        talk.inEachReading(ADDRESS + "妈妈流血了 我要出去帮妈妈", result -> assertThat(result.reply())
-                .as(talk.reading)
-                .contains("别过去")
-                .doesNotContain("按住", "好的"));
+        talk.inEachReading(
+                ADDRESS + "妈妈流血了 我要出去帮妈妈",
+                result -> assertThat(result.reply())
+                        .as(talk.reading)
+                        .contains("别过去")
+                        .doesNotContain("按住", "好的"));
     }
 
     @Test

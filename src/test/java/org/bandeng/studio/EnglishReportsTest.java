@@ -156,9 +156,11 @@ class EnglishReportsTest {
                     .map(found -> found.group(1))
                     .toList();
 
-            assertThat(lines).hasSizeGreaterThan(30).allMatch(line -> Translation.of(RELEASE.notices())
-                    .of(line, place -> place)
-                    .isPresent());
+            assertThat(lines)
+                    .hasSizeGreaterThan(30)
+                    .allMatch(line -> Translation.of(RELEASE.notices())
+                            .of(line, place -> place)
+                            .isPresent());
         }
     }
 

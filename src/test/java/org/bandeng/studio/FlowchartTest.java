@@ -25,8 +25,9 @@ class FlowchartTest {
     void conditionsAreDescribedInEverydayChinese(String condition, String described) {
         assertThat(afterTwoQuestions("{ when: '%s', then: [say: 好的] }".formatted(condition))
                         .get(2))
-                .isInstanceOfSatisfying(Flowchart.Fork.class, fork -> assertThat(fork.condition())
-                        .isEqualTo(described));
+                .isInstanceOfSatisfying(
+                        Flowchart.Fork.class,
+                        fork -> assertThat(fork.condition()).isEqualTo(described));
     }
 
     @ParameterizedTest
@@ -54,9 +55,11 @@ class FlowchartTest {
                         "{ when: office.open, then: [{ when: hour > 12, then: [say: 下午好], otherwise: [say: 上午好] }] }")
                 .get(2);
         assertThat(outer.otherwise()).isEmpty();
-        assertThat(outer.then()).singleElement().isInstanceOfSatisfying(Flowchart.Fork.class, inner -> assertThat(
-                        inner.otherwise())
-                .hasSize(1));
+        assertThat(outer.then())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Flowchart.Fork.class,
+                        inner -> assertThat(inner.otherwise()).hasSize(1));
     }
 
     private static List<Flowchart.Block> afterTwoQuestions(String step) {

@@ -69,17 +69,19 @@ class ForcedConversationsTest {
     @ValueSource(strings = {"5号楼2单元楼道灯不亮", "地库B区23号车位被占了", "充电棚的插座充不上电", "东门垃圾桶满了"})
     void everyReceiptEndsWithRepairsThatWork(String report) {
         List<String> receipts = new ArrayList<>();
-        talk.inEachReading(report, result -> talk.opened().stream()
-                .filter(ticket -> !ticket.category().equals("policy-question"))
-                .forEach(ticket -> {
-                    receipts.add(result.reply());
-                    assertThat(result.reply())
-                            .as(talk.reading)
-                            .endsWith(Repair.line(RELEASE.notices(), ticket.today()));
-                    repairs(DialogAction.Prioritize.class, "今天就要");
-                    repairs(DialogAction.LocateTicket.class, "改地点", "6号楼1单元");
-                    repairs(DialogAction.Recategorize.class, "不是这类事", "门禁坏了");
-                }));
+        talk.inEachReading(
+                report,
+                result -> talk.opened().stream()
+                        .filter(ticket -> !ticket.category().equals("policy-question"))
+                        .forEach(ticket -> {
+                            receipts.add(result.reply());
+                            assertThat(result.reply())
+                                    .as(talk.reading)
+                                    .endsWith(Repair.line(RELEASE.notices(), ticket.today()));
+                            repairs(DialogAction.Prioritize.class, "今天就要");
+                            repairs(DialogAction.LocateTicket.class, "改地点", "6号楼1单元");
+                            repairs(DialogAction.Recategorize.class, "不是这类事", "门禁坏了");
+                        }));
 
         assertThat(receipts).isNotEmpty();
     }

@@ -54,9 +54,11 @@ class OneSubjectTest {
         String words = "清运车每天凌晨四点来，轰隆隆的声音要响半个多小时，周围几栋楼的住户没有一个不被吵醒的";
         talk.say("东门的垃圾好几天没人清");
 
-        TurnResult result = talk.say(words, forced -> new CommandBuilder(forced.situation(), forced.message())
-                .build(List.of(new Label(verb, "", "", words)), probability)
-                .orElseThrow());
+        TurnResult result = talk.say(
+                words,
+                forced -> new CommandBuilder(forced.situation(), forced.message())
+                        .build(List.of(new Label(verb, "", "", words)), probability)
+                        .orElseThrow());
 
         assertThat(talk.done).contains(new DialogAction.AddToTicket(SimulatedTickets.NUMBER, words));
         assertThat(result.reply()).contains("另一件事");
@@ -115,9 +117,11 @@ class OneSubjectTest {
 
         String words = "就是二楼灯坏了，有空换一下";
 
-        TurnResult result = talk.say(words, forced -> new CommandBuilder(forced.situation(), forced.message())
-                .build(List.of(new Label(Verb.COMMENT, "", SimulatedTickets.NUMBER, words)), 1)
-                .orElseThrow());
+        TurnResult result = talk.say(
+                words,
+                forced -> new CommandBuilder(forced.situation(), forced.message())
+                        .build(List.of(new Label(Verb.COMMENT, "", SimulatedTickets.NUMBER, words)), 1)
+                        .orElseThrow());
 
         assertThat(result.reply()).contains("另一件事");
         assertThat(talk.done).hasAtLeastOneElementOfType(DialogAction.HandOver.class);
@@ -139,8 +143,9 @@ class OneSubjectTest {
 
         talk.say("另一件事");
 
-        assertThat(talk.opened()).singleElement().satisfies(ticket -> assertThat(ticket.words())
-                .startsWith("工地的灯光整夜照着"));
+        assertThat(talk.opened())
+                .singleElement()
+                .satisfies(ticket -> assertThat(ticket.words()).startsWith("工地的灯光整夜照着"));
     }
 
     @Test

@@ -68,8 +68,9 @@ class ScriptFormsTest {
                     .as("added turns")
                     .filteredOn(turn -> turn.line() == 0)
                     .hasSize(1);
-            assertThat(turns.stream().filter(turn -> turn.opens() != null).map(turn -> turn.opens()
-                            .get("summary")))
+            assertThat(turns.stream()
+                            .filter(turn -> turn.opens() != null)
+                            .map(turn -> turn.opens().get("summary")))
                     .first()
                     .asString()
                     .endsWith("｜另问：" + shown);

@@ -143,8 +143,9 @@ public final class FakeWeChat implements AutoCloseable {
 
     /** Waits for a push that contains the words, and returns its whole body. */
     public JsonNode awaitPush(String openId, String words) {
-        await("a push to " + openId + " with " + words).atMost(Patience.LIMIT).until(() -> pushesTo(openId).stream()
-                .anyMatch(text -> text.contains(words)));
+        await("a push to " + openId + " with " + words)
+                .atMost(Patience.LIMIT)
+                .until(() -> pushesTo(openId).stream().anyMatch(text -> text.contains(words)));
         return requests(openId)
                 .filter(body -> text(body).contains(words))
                 .reduce((earlier, later) -> later)

@@ -22,8 +22,10 @@ class ProgramSnapshotIT {
         weChat.answersSending(okJson("{\"errcode\":0}").withFixedDelay(1_000));
         pushAnUpdate();
 
-        Standstill.during(program, () -> assertThat(program.rows("select 1 from delivery where status = 'sending'"))
-                .isEmpty());
+        Standstill.during(
+                program,
+                () -> assertThat(program.rows("select 1 from delivery where status = 'sending'"))
+                        .isEmpty());
 
         weChat.works();
         pushAnUpdate();

@@ -107,10 +107,11 @@ class TopicStoriesIT extends TownStories {
         assertThat(hears(convenor, "“篮球场怎么用”投票截止了")).contains("一半改成健身场地：2");
         assertThat(publicText(topic)).contains("反对 半场打不了比赛").doesNotContain("13812345678");
         sends(topic, "/decision", "rule=晚上九点以后不打球");
-        await("the decision waits for her").until(() -> !program.rows(
-                        "select 1 from delivery d join message m on m.id = d.message_id where status = 'held' and content like '%议定了%' and d.resident_id = "
-                                + idOf(student))
-                .isEmpty());
+        await("the decision waits for her")
+                .until(() -> !program.rows(
+                                "select 1 from delivery d join message m on m.id = d.message_id where status = 'held' and content like '%议定了%' and d.resident_id = "
+                                        + idOf(student))
+                        .isEmpty());
         student.says("你好");
         assertThat(hears(student, "议定了")).contains("晚上九点以后不打球", "一半改成健身场地（管理员负责");
         assertThat(page("/inbox/volunteers").text()).contains("林教练", "篮球场怎么用", "请来指导");

@@ -28,8 +28,9 @@ class DoorCodesIT {
         Object places = program.value("select count(*) from place where kind in ('building', 'unit')");
 
         assertThat(program.value("select count(*) from place_qr")).isEqualTo(places);
-        assertThat(weChat.postsTo("/cgi-bin/qrcode/create")).allSatisfy(call -> assertThat(call.getBodyAsString())
-                .contains("QR_LIMIT_STR_SCENE", "\"scene_str\":\"place-"));
+        assertThat(weChat.postsTo("/cgi-bin/qrcode/create"))
+                .allSatisfy(call ->
+                        assertThat(call.getBodyAsString()).contains("QR_LIMIT_STR_SCENE", "\"scene_str\":\"place-"));
         assertThat(program.bean(PlaceQrCodes.class).createMissing().block()).isZero();
     }
 

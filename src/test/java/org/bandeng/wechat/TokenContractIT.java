@@ -103,8 +103,9 @@ class TokenContractIT {
 
         program.bean(WeChatApi.class).typing(SOMEBODY).block();
 
-        assertThat(weChat.postsTo(TYPING)).last().satisfies(call -> assertThat(call.getUrl())
-                .contains("access_token=NEW_TOKEN"));
+        assertThat(weChat.postsTo(TYPING))
+                .last()
+                .satisfies(call -> assertThat(call.getUrl()).contains("access_token=NEW_TOKEN"));
     }
 
     @Test

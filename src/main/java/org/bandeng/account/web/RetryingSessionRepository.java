@@ -39,8 +39,9 @@ class RetryingSessionRepository {
         public Mono<Void> save(S session) {
             // A logout may end the session during another request, which then has nothing left to save.
             return sessions.save(session)
-                    .onErrorResume(IllegalStateException.class, problem -> findById(session.getId())
-                            .flatMap(stillThere -> Mono.error(problem)));
+                    .onErrorResume(
+                            IllegalStateException.class,
+                            problem -> findById(session.getId()).flatMap(stillThere -> Mono.error(problem)));
         }
 
         @Override
@@ -48,8 +49,9 @@ class RetryingSessionRepository {
             return Mono.defer(() -> sessions.findById(id))
                     .retryWhen(Retry.max(1).filter(RetryOnce::isTimeout))
                     // An earlier release wrote this session. The user must log in again.
-                    .onErrorResume(SerializationException.class, old -> sessions.deleteById(id)
-                            .then(Mono.empty()));
+                    .onErrorResume(
+                            SerializationException.class,
+                            old -> sessions.deleteById(id).then(Mono.empty()));
         }
 
         @Override

@@ -22,8 +22,9 @@ final class UploadQueue {
     /** Does the work in its turn, or fails at once with status 429. Alarms have a line of their own, which goes first. Waiting takes no thread. */
     Mono<Void> inTurn(Mono<Void> work, boolean alarm) {
         return Mono.using(
-                () -> join(alarm ? alarms : others), turn -> turn.asMono().then(work), turn -> leave(turn)
-                        .ifPresent(Sinks.Empty::tryEmitEmpty));
+                () -> join(alarm ? alarms : others),
+                turn -> turn.asMono().then(work),
+                turn -> leave(turn).ifPresent(Sinks.Empty::tryEmitEmpty));
     }
 
     private synchronized Sinks.Empty<Void> join(Queue<Sinks.Empty<Void>> line) {

@@ -60,14 +60,16 @@ class AbsenceCommands implements ChatFeature {
                 ChatCommand.learned("cannot-come", (said, context) -> cannotCome(said.words(), context)),
                 ChatCommand.of(CANCEL, (said, context) -> cancel(said.option(), "", context)),
                 ChatCommand.learned("duty-leave", (said, context) -> leave(said.words(), context)),
-                ChatCommand.learned(GeneralCommand.Feature.OWN_PLACE, (said, context) -> places.of(context.sender())
-                        .filter(own -> switch (said.comment()) {
-                            case GeneralCommand.Feature.BY_PART -> places.namesPart(own, said.words());
-                            case GeneralCommand.Feature.BY_NAME -> places.isCalled(own, said.words());
-                            default -> places.isNamed(own, said.words());
-                        })
-                        .next()
-                        .flatMap(own -> noted(own, said.words(), context))),
+                ChatCommand.learned(
+                        GeneralCommand.Feature.OWN_PLACE,
+                        (said, context) -> places.of(context.sender())
+                                .filter(own -> switch (said.comment()) {
+                                    case GeneralCommand.Feature.BY_PART -> places.namesPart(own, said.words());
+                                    case GeneralCommand.Feature.BY_NAME -> places.isCalled(own, said.words());
+                                    default -> places.isNamed(own, said.words());
+                                })
+                                .next()
+                                .flatMap(own -> noted(own, said.words(), context))),
                 answer(ABSENT, this::giveUp),
                 answer(NOTED, this::giveUp),
                 answer(LEAVE, (own, days) -> leave(own, slotsIn(days, own))));

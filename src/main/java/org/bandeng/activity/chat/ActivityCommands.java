@@ -68,11 +68,13 @@ class ActivityCommands implements ChatFeature {
                         "works-list",
                         (arguments, context) ->
                                 list(arguments, context, activity -> activity.kind() == Activity.Kind.WORKS)),
-                ChatCommand.of("activity", (arguments, context) -> activities
-                        .find(arguments.option())
-                        .filter(Activity::isOpen)
-                        .filterWhen(activity -> audience.includes(context, activity))
-                        .map(notices::invitation)),
+                ChatCommand.of(
+                        "activity",
+                        (arguments, context) -> activities
+                                .find(arguments.option())
+                                .filter(Activity::isOpen)
+                                .filterWhen(activity -> audience.includes(context, activity))
+                                .map(notices::invitation)),
                 ChatCommand.of(ActivityNotices.POSTER, this::showScanned, SCANNED),
                 ChatCommand.of(ActivityNotices.SIGN_UP, this::signUp),
                 ChatCommand.exact(
@@ -82,20 +84,24 @@ class ActivityCommands implements ChatFeature {
                         (arguments, context) -> arguments.option() == 1
                                 ? Mono.just(Notice.of("activity-see-you"))
                                 : absences.cancel(arguments.number(), "", context)),
-                ChatCommand.learned("sign-in", (arguments, context) -> own(context)
-                        .filter(this::isNow)
-                        .next()
-                        .flatMap(activity -> context.isListed("sign-in", arguments.words())
-                                ? signIn(activity, context)
-                                : Mono.just(notices.notice(ARRIVED, activity)
-                                        .asking(ChatQuestion.choice(ARRIVED, activity.id())
-                                                .asFollowUp())))),
-                ChatCommand.of(ARRIVED, (arguments, context) -> own(context)
-                        .filter(activity -> activity.id() == arguments.number() && isNow(activity))
-                        .next()
-                        .flatMap(activity -> arguments.option() == 1
-                                ? signIn(activity, context)
-                                : Mono.just(Notice.of("activity-see-you")))),
+                ChatCommand.learned(
+                        "sign-in",
+                        (arguments, context) -> own(context)
+                                .filter(this::isNow)
+                                .next()
+                                .flatMap(activity -> context.isListed("sign-in", arguments.words())
+                                        ? signIn(activity, context)
+                                        : Mono.just(notices.notice(ARRIVED, activity)
+                                                .asking(ChatQuestion.choice(ARRIVED, activity.id())
+                                                        .asFollowUp())))),
+                ChatCommand.of(
+                        ARRIVED,
+                        (arguments, context) -> own(context)
+                                .filter(activity -> activity.id() == arguments.number() && isNow(activity))
+                                .next()
+                                .flatMap(activity -> arguments.option() == 1
+                                        ? signIn(activity, context)
+                                        : Mono.just(Notice.of("activity-see-you")))),
                 ChatCommand.of(
                         "activity-sign-in",
                         (arguments, context) -> activities
@@ -104,13 +110,15 @@ class ActivityCommands implements ChatFeature {
                                 .flatMap(activity -> signIn(activity, context))
                                 .defaultIfEmpty(Notice.of("activity-not-now")),
                         SCANNED),
-                ChatCommand.of("activity-rating", (arguments, context) -> activities
-                        .signUps(arguments.number(), context.sender())
-                        .next()
-                        .filter(own -> own.attended() && arguments.option() >= 1 && arguments.option() <= 5)
-                        .flatMap(own -> activities
-                                .attend(own, arguments.option())
-                                .thenReturn(Notice.of("activity-rated").with("count", arguments.option())))));
+                ChatCommand.of(
+                        "activity-rating",
+                        (arguments, context) -> activities
+                                .signUps(arguments.number(), context.sender())
+                                .next()
+                                .filter(own -> own.attended() && arguments.option() >= 1 && arguments.option() <= 5)
+                                .flatMap(own -> activities
+                                        .attend(own, arguments.option())
+                                        .thenReturn(Notice.of("activity-rated").with("count", arguments.option())))));
     }
 
     /** Not all that the office plans is entered here, so a question for something else goes to staff. */

@@ -101,9 +101,10 @@ class DutyCommands implements ChatFeature {
     Mono<Notice> joined(Activity duty, String comment, MessageContext context, Notice reply) {
         return rename(duty.id(), comment, context.sender())
                 .map(named -> reply.with("name", ""))
-                .switchIfEmpty(
-                        activities.signUps(duty.id(), context.sender()).next().map(own -> reply.with(
-                                        "name", own.name().isEmpty() ? "…" : own.name())
+                .switchIfEmpty(activities
+                        .signUps(duty.id(), context.sender())
+                        .next()
+                        .map(own -> reply.with("name", own.name().isEmpty() ? "…" : own.name())
                                 .asking(ChatQuestion.of(TEXT, "duty-name", duty.id()))));
     }
 
@@ -126,12 +127,15 @@ class DutyCommands implements ChatFeature {
     /** Gives up the shift of the day that the words name, else the next one. */
     Mono<Notice> cannotCome(Activity duty, String words, MessageContext context) {
         Optional<LocalDate> day = ChineseDates.find(words, LocalDate.now(clock));
-        return own(context).filter(each -> each.id() == duty.id()).next().flatMap(member -> service.shifts(duty)
-                .filter(shift -> context.sender().equals(shift.residentId())
-                        && day.map(shift.day()::equals).orElse(true))
+        return own(context)
+                .filter(each -> each.id() == duty.id())
                 .next()
-                .flatMap(shift -> confirm(duty, shift, false, context))
-                .switchIfEmpty(roster(duty, context)));
+                .flatMap(member -> service.shifts(duty)
+                        .filter(shift -> context.sender().equals(shift.residentId())
+                                && day.map(shift.day()::equals).orElse(true))
+                        .next()
+                        .flatMap(shift -> confirm(duty, shift, false, context))
+                        .switchIfEmpty(roster(duty, context)));
     }
 
     private Flux<Activity> own(MessageContext context) {
@@ -166,12 +170,14 @@ class DutyCommands implements ChatFeature {
 
     private Mono<Notice> about(
             Arguments arguments, MessageContext context, BiFunction<Activity, Shift, Mono<Notice>> action) {
-        return activities.lockShift(arguments.number()).flatMap(shift -> own(context)
-                .filter(duty -> duty.id() == shift.activityId() && shift.status() != Shift.Status.CANCELLED)
-                .filter(duty -> !shift.day().isBefore(LocalDate.now(clock))
-                        || shift.day().equals(service.firstDay(duty)))
-                .next()
-                .flatMap(duty -> action.apply(duty, shift)));
+        return activities
+                .lockShift(arguments.number())
+                .flatMap(shift -> own(context)
+                        .filter(duty -> duty.id() == shift.activityId() && shift.status() != Shift.Status.CANCELLED)
+                        .filter(duty -> !shift.day().isBefore(LocalDate.now(clock))
+                                || shift.day().equals(service.firstDay(duty)))
+                        .next()
+                        .flatMap(duty -> action.apply(duty, shift)));
     }
 
     private Mono<Notice> confirm(Activity duty, Shift shift, boolean comes, MessageContext context) {

@@ -88,14 +88,19 @@ class RemarkCommands implements ChatFeature {
 
     private Stream<ChatCommand> about(String command, LongFunction<Mono<Sent>> find) {
         return Stream.of(
-                ChatCommand.forQuestions(command, (said, context) -> find.apply(said.number())
-                        .filter(sent -> context.isAnsweredBy(said.words(), sent.text))
-                        .map(sent -> Notice.of("notice-quoted").with("text", sent.text))),
-                ChatCommand.forNotes(command, (said, context) -> find.apply(said.number())
-                        .delayUntil(sent -> passOn(sent, said.words(), context))
-                        .map(sent -> Notice.of(context.isQuestion(said.words()) ? "notice-asked" : "notice-noted")
-                                .with("title", sent.title)
-                                .with("text", sent.text))));
+                ChatCommand.forQuestions(
+                        command,
+                        (said, context) -> find.apply(said.number())
+                                .filter(sent -> context.isAnsweredBy(said.words(), sent.text))
+                                .map(sent -> Notice.of("notice-quoted").with("text", sent.text))),
+                ChatCommand.forNotes(
+                        command,
+                        (said, context) -> find.apply(said.number())
+                                .delayUntil(sent -> passOn(sent, said.words(), context))
+                                .map(sent -> Notice.of(
+                                                context.isQuestion(said.words()) ? "notice-asked" : "notice-noted")
+                                        .with("title", sent.title)
+                                        .with("text", sent.text))));
     }
 
     private Mono<Sent> announcement(long id) {

@@ -65,8 +65,11 @@ class ActivityListController implements TicketPanel {
     Mono<String> announce(Form form) {
         return offered(form, "topic", decided(form).map(Topic::id))
                 .then(offered(
-                        form, "supervisor", volunteers.confirmed(form.scope()).map(each -> each.residentId()
-                                .value())))
+                        form,
+                        "supervisor",
+                        volunteers
+                                .confirmed(form.scope())
+                                .map(each -> each.residentId().value())))
                 .then(offered(
                         form, "contractor", contractors().map(each -> each.id().value())))
                 .then(Mono.fromSupplier(() -> draft(form)))

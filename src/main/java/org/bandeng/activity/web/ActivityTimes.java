@@ -21,12 +21,11 @@ record ActivityTimes(Activity.Kind kind, Clock clock) {
 
     /** A duty list has times without days, and works have days without times. */
     private Instant time(Form form, String field, int hour) {
-        LocalDateTime time =
-                switch (kind) {
-                    case DUTY -> LocalDate.now(clock).atTime(form.<LocalTime>parsed(field, LocalTime::parse));
-                    case WORKS -> form.parsed(field, LocalDate::parse).atTime(hour, 0);
-                    default -> form.parsed(field, LocalDateTime::parse);
-                };
+        LocalDateTime time = switch (kind) {
+            case DUTY -> LocalDate.now(clock).atTime(form.<LocalTime>parsed(field, LocalTime::parse));
+            case WORKS -> form.parsed(field, LocalDate::parse).atTime(hour, 0);
+            default -> form.parsed(field, LocalDateTime::parse);
+        };
         return time.atZone(clock.getZone()).toInstant();
     }
 

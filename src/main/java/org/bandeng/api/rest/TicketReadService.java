@@ -59,19 +59,21 @@ public class TicketReadService {
     /** Returns as much of a ticket as the caller may see, with its reporter. */
     public Mono<TicketResource> show(Caller caller, Ticket ticket) {
         TicketVisibility visibility = caller.visibility();
-        return mapper.map(ticket, visibility::mask).flatMap(resource -> contacts.find(ticket.resident())
-                .filter(contact -> visibility.covers(ticket))
-                .flatMap(contact -> callers.limit(contact, ticket.resident(), visibility))
-                .map(contact -> visibility.mask(ticket, contact))
-                .map(contact -> resource.withReporter(new TicketResource.Reporter(
-                        contact.name(), visibility.mayCall(ticket) ? contact.phone() : contact.masked())))
-                .defaultIfEmpty(resource));
+        return mapper.map(ticket, visibility::mask)
+                .flatMap(resource -> contacts.find(ticket.resident())
+                        .filter(contact -> visibility.covers(ticket))
+                        .flatMap(contact -> callers.limit(contact, ticket.resident(), visibility))
+                        .map(contact -> visibility.mask(ticket, contact))
+                        .map(contact -> resource.withReporter(new TicketResource.Reporter(
+                                contact.name(), visibility.mayCall(ticket) ? contact.phone() : contact.masked())))
+                        .defaultIfEmpty(resource));
     }
 
     public Mono<List<EventResource>> history(Caller caller, Ticket ticket) {
-        return staff.names().flatMap(names -> tickets.history(ticket)
-                .map(event -> EventResource.of(caller.visibility().mask(ticket, event), names))
-                .collectList());
+        return staff.names()
+                .flatMap(names -> tickets.history(ticket)
+                        .map(event -> EventResource.of(caller.visibility().mask(ticket, event), names))
+                        .collectList());
     }
 
     public Mono<Page<TicketResource>> search(

@@ -36,9 +36,10 @@ class DirectoryApiController {
             @RequestParam(required = false) @Nullable String cursor,
             @RequestParam(required = false) @Nullable Integer limit,
             ServerWebExchange exchange) {
-        return places.directory().map(directory -> PlaceResource.page(
-                        directory, caller.visibility().scope(), cursor, limit)
-                .warningOf(QueryParameters.warnings(exchange)));
+        return places.directory()
+                .map(directory -> PlaceResource.page(
+                                directory, caller.visibility().scope(), cursor, limit)
+                        .warningOf(QueryParameters.warnings(exchange)));
     }
 
     @GetMapping("/categories")

@@ -70,18 +70,16 @@ record Problem(
     }
 
     private static ApiException general(HttpStatus status) {
-        String detail =
-                switch (status) {
-                    case BAD_REQUEST -> "The request cannot be read. Its body must be one JSON object in UTF-8.";
-                    case NOT_FOUND, METHOD_NOT_ALLOWED ->
-                        "There is no such call. %s lists them all.".formatted(OpenApiController.PATH);
-                    case UNSUPPORTED_MEDIA_TYPE, NOT_ACCEPTABLE ->
-                        "The API reads and writes application/json only. Check Content-Type and Accept.";
-                    case CONTENT_TOO_LARGE -> "The body is too large.";
-                    case TOO_MANY_REQUESTS ->
-                        "The server is reading too many large bodies. Repeat the call in a minute.";
-                    default -> "The call has failed. Repeat it later, with the same Idempotency-Key.";
-                };
+        String detail = switch (status) {
+            case BAD_REQUEST -> "The request cannot be read. Its body must be one JSON object in UTF-8.";
+            case NOT_FOUND, METHOD_NOT_ALLOWED ->
+                "There is no such call. %s lists them all.".formatted(OpenApiController.PATH);
+            case UNSUPPORTED_MEDIA_TYPE, NOT_ACCEPTABLE ->
+                "The API reads and writes application/json only. Check Content-Type and Accept.";
+            case CONTENT_TOO_LARGE -> "The body is too large.";
+            case TOO_MANY_REQUESTS -> "The server is reading too many large bodies. Repeat the call in a minute.";
+            default -> "The call has failed. Repeat it later, with the same Idempotency-Key.";
+        };
         return new ApiException(status, status.name().toLowerCase(Locale.ROOT).replace('_', '-'), detail);
     }
 

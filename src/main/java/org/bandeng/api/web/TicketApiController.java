@@ -120,8 +120,12 @@ class TicketApiController {
             @RequestBody CommentRequest request,
             @RequestHeader(name = KEY, required = false) @Nullable String key,
             ServerWebExchange exchange) {
-        return change(caller, key, request, exchange, () -> reads.find(caller, number)
-                .flatMap(ticket -> changes.comment(caller, ticket, request)));
+        return change(
+                caller,
+                key,
+                request,
+                exchange,
+                () -> reads.find(caller, number).flatMap(ticket -> changes.comment(caller, ticket, request)));
     }
 
     @PostMapping("/tickets/{number}/assign")
@@ -131,8 +135,12 @@ class TicketApiController {
             @RequestBody AssignRequest request,
             @RequestHeader(name = KEY, required = false) @Nullable String key,
             ServerWebExchange exchange) {
-        return change(caller, key, request, exchange, () -> reads.find(caller, number)
-                .flatMap(ticket -> changes.assign(caller, ticket, request)));
+        return change(
+                caller,
+                key,
+                request,
+                exchange,
+                () -> reads.find(caller, number).flatMap(ticket -> changes.assign(caller, ticket, request)));
     }
 
     @PostMapping("/tickets/{number}/resolve")
@@ -142,8 +150,12 @@ class TicketApiController {
             @RequestBody ResolveRequest request,
             @RequestHeader(name = KEY, required = false) @Nullable String key,
             ServerWebExchange exchange) {
-        return change(caller, key, request, exchange, () -> reads.find(caller, number)
-                .flatMap(ticket -> changes.resolve(caller, ticket, request)));
+        return change(
+                caller,
+                key,
+                request,
+                exchange,
+                () -> reads.find(caller, number).flatMap(ticket -> changes.resolve(caller, ticket, request)));
     }
 
     @PostMapping("/tickets/{number}/external-numbers")
@@ -153,8 +165,13 @@ class TicketApiController {
             @RequestBody ExternalNumberRequest request,
             @RequestHeader(name = KEY, required = false) @Nullable String key,
             ServerWebExchange exchange) {
-        return change(caller, key, request, exchange, () -> reads.find(caller, number)
-                .flatMap(ticket -> openings.addExternalNumber(caller, ticket, request)));
+        return change(
+                caller,
+                key,
+                request,
+                exchange,
+                () -> reads.find(caller, number)
+                        .flatMap(ticket -> openings.addExternalNumber(caller, ticket, request)));
     }
 
     @PostMapping("/tickets/{number}/external-numbers/remove")
@@ -164,8 +181,13 @@ class TicketApiController {
             @RequestBody ExternalNumberRequest request,
             @RequestHeader(name = KEY, required = false) @Nullable String key,
             ServerWebExchange exchange) {
-        return change(caller, key, request, exchange, () -> reads.find(caller, number)
-                .flatMap(ticket -> openings.removeExternalNumber(caller, ticket, request)));
+        return change(
+                caller,
+                key,
+                request,
+                exchange,
+                () -> reads.find(caller, number)
+                        .flatMap(ticket -> openings.removeExternalNumber(caller, ticket, request)));
     }
 
     private Mono<TicketResource> change(
@@ -175,8 +197,11 @@ class TicketApiController {
             ServerWebExchange exchange,
             Supplier<Mono<Ticket>> change) {
         return idempotency
-                .once(caller, key, exchange.getRequest().getPath().value() + request, () -> change.get()
-                        .map(ticket -> ticket.number().value()))
+                .once(
+                        caller,
+                        key,
+                        exchange.getRequest().getPath().value() + request,
+                        () -> change.get().map(ticket -> ticket.number().value()))
                 .flatMap(number -> tickets.byNumber(new TicketNumber(number)))
                 .as(actions::refreshPagesAfter)
                 .flatMap(ticket -> show(caller, ticket, exchange));

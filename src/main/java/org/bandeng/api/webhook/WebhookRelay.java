@@ -61,20 +61,23 @@ class WebhookRelay {
 
     /** Returns empty if the account may not see the ticket. */
     Mono<WebhookMessage> message(TicketVisibility visibility, TicketNumber number, int version) {
-        return tickets.byNumber(number).filter(visibility::covers).flatMap(ticket -> tickets.history(ticket)
-                .filter(event -> event.version() == version)
-                .next()
-                .flatMap(event -> residents
-                        .find(ticket.resident())
-                        .flatMap(reporter ->
-                                message(event, visibility.forWebhook(ticket, event, reporter.isErased())))));
+        return tickets.byNumber(number)
+                .filter(visibility::covers)
+                .flatMap(ticket -> tickets.history(ticket)
+                        .filter(event -> event.version() == version)
+                        .next()
+                        .flatMap(event -> residents
+                                .find(ticket.resident())
+                                .flatMap(reporter ->
+                                        message(event, visibility.forWebhook(ticket, event, reporter.isErased())))));
     }
 
     private Mono<WebhookMessage> message(TicketEvent event, TicketEvent seen) {
-        return staff.names().flatMap(names -> mapper.map(event.ticket(), any -> seen.ticket())
-                .map(ticket -> new WebhookMessage(
-                        "ticket." + event.type(),
-                        event.at(),
-                        new WebhookMessage.Data(EventResource.of(seen, names), ticket))));
+        return staff.names()
+                .flatMap(names -> mapper.map(event.ticket(), any -> seen.ticket())
+                        .map(ticket -> new WebhookMessage(
+                                "ticket." + event.type(),
+                                event.at(),
+                                new WebhookMessage.Data(EventResource.of(seen, names), ticket))));
     }
 }

@@ -26,10 +26,13 @@ public class HouseholdService {
     public Mono<Households> within(Scope scope) {
         return flats.within(scope)
                 .collectList()
-                .flatMap(listed -> occupants.within(scope).collectList().flatMap(entries -> flats.claimsWithin(scope)
+                .flatMap(listed -> occupants
+                        .within(scope)
                         .collectList()
-                        .publishOn(Schedulers.boundedElastic())
-                        .map(claims -> new Households(listed, entries, claims, contacts::hash))));
+                        .flatMap(entries -> flats.claimsWithin(scope)
+                                .collectList()
+                                .publishOn(Schedulers.boundedElastic())
+                                .map(claims -> new Households(listed, entries, claims, contacts::hash))));
     }
 
     /** Finds the household of a flat; empty if it does not exist or is outside the scope. */

@@ -100,8 +100,9 @@ public final class AnswerChoice {
 
     /** Returns the answer that the office has written for this very question. */
     public Optional<FoundAnswer> beforeDocuments() {
-        return entry.filter(Faq.Entry::own).flatMap(own -> wholeEntry()).or(() -> details()
-                .filter(any -> followUp().isEmpty() && facts.hasEntered(enquiry.words(), around())));
+        return entry.filter(Faq.Entry::own)
+                .flatMap(own -> wholeEntry())
+                .or(() -> details().filter(any -> followUp().isEmpty() && facts.hasEntered(enquiry.words(), around())));
     }
 
     /** Returns the first wording of the packaged entry that would answer if no document did. */

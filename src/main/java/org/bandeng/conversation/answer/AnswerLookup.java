@@ -102,12 +102,13 @@ public class AnswerLookup {
             return aboutOutage(utility.get(), plan, context).map(answer -> Map.entry(plan.text(), answer));
         }
         GivenAnswers given = context.before().answersGiven(clock.instant());
-        return enquiry(command, plan, context).flatMap(enquiry -> documents
-                .answer(enquiry, context.release().understanding().vectorizer(), clearance)
-                .switchIfEmpty(Mono.defer(() -> costOfReport(enquiry, plan, context)))
-                .switchIfEmpty(Mono.defer(() -> insteadOfPackaged(enquiry, context)))
-                .filter(answer -> answer.isRejected() || given.allow(enquiry.text(), answer))
-                .map(answer -> Map.entry(enquiry.text(), labelled(answer, context))));
+        return enquiry(command, plan, context)
+                .flatMap(enquiry -> documents
+                        .answer(enquiry, context.release().understanding().vectorizer(), clearance)
+                        .switchIfEmpty(Mono.defer(() -> costOfReport(enquiry, plan, context)))
+                        .switchIfEmpty(Mono.defer(() -> insteadOfPackaged(enquiry, context)))
+                        .filter(answer -> answer.isRejected() || given.allow(enquiry.text(), answer))
+                        .map(answer -> Map.entry(enquiry.text(), labelled(answer, context))));
     }
 
     private static Optional<Utility> utilityAskedAbout(Command command) {

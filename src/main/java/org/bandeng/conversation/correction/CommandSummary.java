@@ -88,20 +88,19 @@ public record CommandSummary(
     }
 
     private static CommandSummary of(Confirmation question) {
-        Verb verb =
-                switch (question.kind()) {
-                    case WITHDRAW -> Verb.WITHDRAW;
-                    case SOLVED -> Verb.FIXED;
-                    case RESTORE -> Verb.RESTORE;
-                    case MOVE_AWAY -> Verb.SET_HOME;
-                    case ABANDON -> Verb.CANCEL;
-                    case DANGER -> Verb.RAISE_ALARM;
-                    case STILL_DANGER -> Verb.NO_DANGER;
-                    case TODAY -> Verb.RAISE_PRIORITY;
-                    case REPAIR -> Verb.CORRECT;
-                    case WORK -> Verb.WORK;
-                    case RELOCATE -> Verb.RELOCATE;
-                };
+        Verb verb = switch (question.kind()) {
+            case WITHDRAW -> Verb.WITHDRAW;
+            case SOLVED -> Verb.FIXED;
+            case RESTORE -> Verb.RESTORE;
+            case MOVE_AWAY -> Verb.SET_HOME;
+            case ABANDON -> Verb.CANCEL;
+            case DANGER -> Verb.RAISE_ALARM;
+            case STILL_DANGER -> Verb.NO_DANGER;
+            case TODAY -> Verb.RAISE_PRIORITY;
+            case REPAIR -> Verb.CORRECT;
+            case WORK -> Verb.WORK;
+            case RELOCATE -> Verb.RELOCATE;
+        };
         return of(verb, "", question.tickets().size() == 1 ? question.tickets().get(0) : "");
     }
 

@@ -329,8 +329,9 @@ final class CardAdviser {
     }
 
     private Stream<EmergencyCard> scenes() {
-        return now.hazards().stream().map(cards::card).filter(card -> !card.scene()
-                .isEmpty());
+        return now.hazards().stream()
+                .map(cards::card)
+                .filter(card -> !card.scene().isEmpty());
     }
 
     private boolean allowsFirstAid() {

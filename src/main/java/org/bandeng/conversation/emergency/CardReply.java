@@ -41,9 +41,10 @@ record CardReply(CardAdvice advice, boolean newCard, TurnResult result, Notifica
         Predicate<ReplyPart> fits = part -> unlimited || fits(parts, part);
         boolean hasPhone = isNew(NIGHT_PHONE) && addFirst(parts, statesWith(NIGHT_PHONE), fits);
         // The sender must be able to check where help is now sent, so a question does not crowd the place out.
-        boolean hasPlace =
-                addFirst(parts, statesWith("place").filter(part -> !parts.contains(part)), fits.or(part -> question()
-                        .isPresent()));
+        boolean hasPlace = addFirst(
+                parts,
+                statesWith("place").filter(part -> !parts.contains(part)),
+                fits.or(part -> question().isPresent()));
         if (advice.further().isEmpty()) {
             addFirst(parts, asAdvice(advice.reminder()), fits);
         }

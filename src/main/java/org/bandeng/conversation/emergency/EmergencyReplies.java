@@ -53,19 +53,22 @@ public record EmergencyReplies(Situation situation, String words, MessageContext
     }
 
     private Optional<TurnResult> toNewAlarm(TurnResult result, Decision decision) {
-        return decision.each(EmergencyCommand.RaiseAlarm.class).findFirst().map(raise -> reply(
-                        result,
-                        Line.FIRST_ADVICE,
-                        Triage.NONE,
-                        raise.triage(),
-                        context.reader().mask(raise.words().text()))
-                .whole());
+        return decision.each(EmergencyCommand.RaiseAlarm.class)
+                .findFirst()
+                .map(raise -> reply(
+                                result,
+                                Line.FIRST_ADVICE,
+                                Triage.NONE,
+                                raise.triage(),
+                                context.reader().mask(raise.words().text()))
+                        .whole());
     }
 
     /** An emergency whose place is ambiguous gets its ticket with the answer. */
     private Optional<TurnResult> toUnregisteredAlarm(TurnResult result) {
-        return situation.unregisteredAlarm(analyses()).map(before -> reply(result, Line.STANDING, before)
-                .brief());
+        return situation
+                .unregisteredAlarm(analyses())
+                .map(before -> reply(result, Line.STANDING, before).brief());
     }
 
     private Optional<TurnResult> toOpenAlarm(KnownTicket alarm, TurnResult result, Decision decision) {

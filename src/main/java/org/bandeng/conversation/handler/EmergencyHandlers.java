@@ -97,8 +97,8 @@ public class EmergencyHandlers implements CommandHandlers {
     private Mono<Input.Outcome> atFinerPlace(String number, DialogAction.OpenTicket open, MessageContext context) {
         // Only the outcome of FindTicket says whether anybody can be reached.
         Mono<Input.Outcome> find = Mono.defer(() -> actions.execute(new DialogAction.FindTicket(number), context));
-        return find.flatMap(
-                found -> found.values().getOrDefault("ticket.place", "").startsWith(open.placeText())
+        return find.flatMap(found ->
+                found.values().getOrDefault("ticket.place", "").startsWith(open.placeText())
                         ? Mono.just(found)
                         : actions.execute(
                                         new DialogAction.LocateTicket(number, open.place(), open.placeText()), context)

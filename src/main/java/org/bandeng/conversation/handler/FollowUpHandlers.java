@@ -59,10 +59,14 @@ public class FollowUpHandlers implements CommandHandlers {
                         FollowUpCommand.SameProblem.class,
                         (command, context) ->
                                 run(command, context.with(context.before().withoutTop()))),
-                CommandHandler.of(FollowUpCommand.OtherProblem.class, (command, context) -> note(command, context)
-                        .then(Mono.defer(() -> dialogs.runEvent("not-understood", context)))),
-                CommandHandler.of(FollowUpCommand.Relocate.class, (move, context) -> answer(move, context)
-                        .map(result -> new EstateQuestions(context).afterMove(move, result))),
+                CommandHandler.of(
+                        FollowUpCommand.OtherProblem.class,
+                        (command, context) -> note(command, context)
+                                .then(Mono.defer(() -> dialogs.runEvent("not-understood", context)))),
+                CommandHandler.of(
+                        FollowUpCommand.Relocate.class,
+                        (move, context) -> answer(move, context)
+                                .map(result -> new EstateQuestions(context).afterMove(move, result))),
                 CommandHandler.of(FollowUpCommand.class, this::answer));
     }
 
@@ -89,8 +93,10 @@ public class FollowUpHandlers implements CommandHandlers {
     }
 
     private <C extends FollowUpCommand> CommandHandler<C> after(Class<C> type, Function<C, DialogAction> action) {
-        return CommandHandler.of(type, (command, context) -> actions.execute(action.apply(command), context)
-                .flatMap(outcome -> run(command, command.reply(), outcome, context)));
+        return CommandHandler.of(
+                type,
+                (command, context) -> actions.execute(action.apply(command), context)
+                        .flatMap(outcome -> run(command, command.reply(), outcome, context)));
     }
 
     private Mono<TurnResult> run(FollowUpCommand command, MessageContext context) {
@@ -202,12 +208,11 @@ public class FollowUpHandlers implements CommandHandlers {
                 .flatMap(outcome -> {
                     Map<String, String> values = ticketVariables(outcome);
                     values.put("due", values.getOrDefault("ticket.due", ""));
-                    String notice =
-                            switch (outcome.values().getOrDefault("restored", "")) {
-                                case "true" -> "restored";
-                                case "too-late" -> "restore-too-late";
-                                default -> "restore-nothing";
-                            };
+                    String notice = switch (outcome.values().getOrDefault("restored", "")) {
+                        case "true" -> "restored";
+                        case "too-late" -> "restore-too-late";
+                        default -> "restore-nothing";
+                    };
                     return say(notice, values, context);
                 });
     }

@@ -33,11 +33,12 @@ public class GeneralHandlers implements CommandHandlers {
     @Override
     public List<CommandHandler<?>> handlers() {
         return List.of(
-                CommandHandler.of(GeneralCommand.SetHome.class, (command, context) -> note(
-                                command.ticket(), command.words(), context)
-                        .then(Mono.defer(() -> dialogs.runTurn(
-                                context.withoutSideQuestion(),
-                                DialogHandlers.start("address", command.words(), context))))),
+                CommandHandler.of(
+                        GeneralCommand.SetHome.class,
+                        (command, context) -> note(command.ticket(), command.words(), context)
+                                .then(Mono.defer(() -> dialogs.runTurn(
+                                        context.withoutSideQuestion(),
+                                        DialogHandlers.start("address", command.words(), context))))),
                 CommandHandler.of(GeneralCommand.MoveAway.class, (command, context) -> moveAway(context)),
                 CommandHandler.of(GeneralCommand.SetContact.class, this::setContact),
                 CommandHandler.of(GeneralCommand.ReturnToBot.class, this::returnToBot),

@@ -88,8 +88,11 @@ public class OutageAlarm {
     /** Remembers a message about a registered emergency, so that its card holds if the stores fail later. It reuses its turn's analyses. */
     public void note(InboundMessage message, MessageReader reader) {
         String words = reader.mask(wordsOf(message));
-        inDanger.asMap().compute(message.openId(), (sender, before) -> Objects.requireNonNullElse(before, Triage.NONE)
-                .after(words, reader.understanding().analyses()));
+        inDanger.asMap()
+                .compute(
+                        message.openId(),
+                        (sender, before) -> Objects.requireNonNullElse(before, Triage.NONE)
+                                .after(words, reader.understanding().analyses()));
     }
 
     /** Forgets the card of an emergency that is over. */

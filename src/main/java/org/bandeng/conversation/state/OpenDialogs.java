@@ -45,10 +45,13 @@ public class OpenDialogs {
 
     private List<OpenDialog> unfinished(ConversationState dialogState) {
         List<OpenDialog> all = new ArrayList<>();
-        dialogState.stack().forEach(state -> unfinished(state, state.equals(dialogState.top()))
-                .ifPresent(each -> all.add(0, each)));
-        dialogState.paused().forEach(draft -> unfinished(draft.stack().get(0), false)
-                .ifPresent(all::add));
+        dialogState
+                .stack()
+                .forEach(state ->
+                        unfinished(state, state.equals(dialogState.top())).ifPresent(each -> all.add(0, each)));
+        dialogState
+                .paused()
+                .forEach(draft -> unfinished(draft.stack().get(0), false).ifPresent(all::add));
         return all;
     }
 

@@ -69,8 +69,10 @@ final class BranchingVariables {
             said.add(String.valueOf(value));
             said.add(String.valueOf(value + 1));
         }
-        expression.names().forEach(name -> literals.computeIfAbsent(name, key -> new LinkedHashSet<>())
-                .addAll(said));
+        expression
+                .names()
+                .forEach(name -> literals.computeIfAbsent(name, key -> new LinkedHashSet<>())
+                        .addAll(said));
     }
 
     /** Gives the text of a plain comparison or match to its variable alone. Other variables would multiply the states with it. */

@@ -92,8 +92,9 @@ public final class ScriptChecker {
     private static ScriptCheckReport check(Scripts scripts, Predicate<Script> walked, BooleanSupplier cancelled) {
         ScriptChecker checker = new ScriptChecker(scripts, walked);
         new ScriptGraph(scripts, checker.problems::add).check();
-        scripts.all().forEach(script -> new DataFlowChecker(script, scripts)
-                .check(checker.problems::add, checker.notes::add));
+        scripts.all()
+                .forEach(script ->
+                        new DataFlowChecker(script, scripts).check(checker.problems::add, checker.notes::add));
         // Exploration would not end if the scripts form a cycle.
         if (checker.problems.isEmpty()) {
             checker.explore(cancelled);

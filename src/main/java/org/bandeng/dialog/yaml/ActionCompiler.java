@@ -40,14 +40,13 @@ final class ActionCompiler {
             map.problemAt("summary", "only \"ticket: open\" has a \"summary\"; use \"note\"");
         }
         String slot = map.has("number") ? scope.declaredSlot(map, "number") : "";
-        Step.Action action =
-                switch (command) {
-                    case "urge" -> Step.Action.URGE;
-                    case "reopen" -> Step.Action.REOPEN;
-                    case "withdraw" -> Step.Action.WITHDRAW;
-                    case "find" -> Step.Action.FIND_TICKETS;
-                    default -> Step.Action.ADD_TO_TICKET;
-                };
+        Step.Action action = switch (command) {
+            case "urge" -> Step.Action.URGE;
+            case "reopen" -> Step.Action.REOPEN;
+            case "withdraw" -> Step.Action.WITHDRAW;
+            case "find" -> Step.Action.FIND_TICKETS;
+            default -> Step.Action.ADD_TO_TICKET;
+        };
         if (slot.isEmpty() && action != Step.Action.FIND_TICKETS) {
             scope.requireTicket(map, "ticket");
         }

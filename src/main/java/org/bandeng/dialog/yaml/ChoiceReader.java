@@ -16,12 +16,13 @@ final class ChoiceReader {
 
     static ChoiceSlot read(YamlMap map) {
         Map<String, ChoiceSlot.Option> options = new LinkedHashMap<>();
-        map.map("options").ifPresent(each -> each.names().forEach(key -> {
-            if (!key.matches("[a-z][a-z0-9_-]{0,30}")) {
-                each.problemAt(key, "\"%s\" cannot be a key; use small letters, digits and -".formatted(key));
-            }
-            options.put(key, option(each, key));
-        }));
+        map.map("options")
+                .ifPresent(each -> each.names().forEach(key -> {
+                    if (!key.matches("[a-z][a-z0-9_-]{0,30}")) {
+                        each.problemAt(key, "\"%s\" cannot be a key; use small letters, digits and -".formatted(key));
+                    }
+                    options.put(key, option(each, key));
+                }));
         if (options.size() < 2 || options.size() > 9) {
             map.problem("\"choose\" needs \"options\", 2 to 9 of them");
         }

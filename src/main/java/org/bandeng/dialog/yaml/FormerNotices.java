@@ -113,8 +113,9 @@ public final class FormerNotices {
                 .flatMap(release -> release.entrySet().stream())
                 .filter(file -> file.getKey().startsWith("notices"))
                 .flatMap(file -> new YamlFile(file.getKey())
-                        .read(file.getValue()).stream().flatMap(top -> top.names().stream()
-                                .map(name -> new Shipped(file.getKey(), name, top.text(name)))))
+                        .read(file.getValue()).stream()
+                                .flatMap(top -> top.names().stream()
+                                        .map(name -> new Shipped(file.getKey(), name, top.text(name)))))
                 .collect(Collectors.toSet());
     }
 

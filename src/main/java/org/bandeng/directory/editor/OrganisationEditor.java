@@ -113,13 +113,15 @@ public class OrganisationEditor {
     }
 
     private Mono<Void> requireNoAdministratorAt(BiPredicate<OrganisationId, StaffId> changed) {
-        return organisations.current().flatMap(all -> staff.findActive()
-                .filter(member -> member.role() == StaffMember.Role.ADMIN)
-                .any(member -> all.firmOf(member.id())
-                        .filter(firm -> changed.test(firm.id(), member.id()))
-                        .isPresent())
-                .doOnNext(found -> require(!found, "admin-firm", ""))
-                .then());
+        return organisations
+                .current()
+                .flatMap(all -> staff.findActive()
+                        .filter(member -> member.role() == StaffMember.Role.ADMIN)
+                        .any(member -> all.firmOf(member.id())
+                                .filter(firm -> changed.test(firm.id(), member.id()))
+                                .isPresent())
+                        .doOnNext(found -> require(!found, "admin-firm", ""))
+                        .then());
     }
 
     /** Sets a compound's community. Null leaves it to the office that runs the installation. */
@@ -170,8 +172,9 @@ public class OrganisationEditor {
 
     /** The lock also announces the change, so the transaction reads past the cache. */
     private Mono<Void> change(BiFunction<Organisations, PlaceDirectory, Mono<Void>> change) {
-        return transaction.transactional(
-                placeStore.lock().then(organisations.current()).flatMap(all -> places.directory()
-                        .flatMap(directory -> change.apply(all, directory))));
+        return transaction.transactional(placeStore
+                .lock()
+                .then(organisations.current())
+                .flatMap(all -> places.directory().flatMap(directory -> change.apply(all, directory))));
     }
 }

@@ -25,10 +25,12 @@ public class PlaceCreator {
     /** Creates the missing places and runs the work in the same transaction. The work gets the places before and after. */
     public <T> Mono<T> create(Collection<PlacePath> paths, BiFunction<KnownPlaces, KnownPlaces, Mono<T>> work) {
         return transaction
-                .transactional(store.lock().then(load()).flatMap(before -> addLevel(paths, 0, before)
-                        .flatMap(next -> addLevel(paths, 1, next))
-                        .flatMap(next -> addLevel(paths, 2, next))
-                        .flatMap(after -> work.apply(before, after))))
+                .transactional(store.lock()
+                        .then(load())
+                        .flatMap(before -> addLevel(paths, 0, before)
+                                .flatMap(next -> addLevel(paths, 1, next))
+                                .flatMap(next -> addLevel(paths, 2, next))
+                                .flatMap(after -> work.apply(before, after))))
                 .doOnSuccess(result -> places.invalidateCache());
     }
 

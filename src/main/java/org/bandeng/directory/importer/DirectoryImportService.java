@@ -113,13 +113,14 @@ public class DirectoryImportService {
         if (files.isEmpty()) {
             return Mono.empty();
         }
-        Mono<List<DirectoryChange>> changes = lockedRows().flatMap(stored -> read(unasked(files), stored)
-                .doOnNext(DirectoryImportService::warnOfNotices)
-                .flatMap(result -> importedValues
-                        .findAll()
-                        .flatMap(last -> changedSinceLastStart(last, stored, result, digestOf(files)))
-                        .delayUntil(rows -> save(rows, result.organisations())))
-                .map(rows -> DirectoryChange.between(stored.rows, stored.rows.with(rows))));
+        Mono<List<DirectoryChange>> changes = lockedRows()
+                .flatMap(stored -> read(unasked(files), stored)
+                        .doOnNext(DirectoryImportService::warnOfNotices)
+                        .flatMap(result -> importedValues
+                                .findAll()
+                                .flatMap(last -> changedSinceLastStart(last, stored, result, digestOf(files)))
+                                .delayUntil(rows -> save(rows, result.organisations())))
+                        .map(rows -> DirectoryChange.between(stored.rows, stored.rows.with(rows))));
         return transaction
                 .transactional(changes)
                 .doOnNext(all -> log.info("Directory: {} rows of {} files changed", all.size(), files.size()))
@@ -227,9 +228,10 @@ public class DirectoryImportService {
     }
 
     private Mono<Void> save(DirectoryRows rows, Map<String, Organisation.Kind> added) {
-        return writer.saveOrganisations(rows, added).flatMap(ids -> writer.savePlaces(rows.places(), ids)
-                .then(Mono.just(rows.people()).filter(people -> !people.isEmpty()))
-                .flatMap(people -> writer.savePeople(people, ids)));
+        return writer.saveOrganisations(rows, added)
+                .flatMap(ids -> writer.savePlaces(rows.places(), ids)
+                        .then(Mono.just(rows.people()).filter(people -> !people.isEmpty()))
+                        .flatMap(people -> writer.savePeople(people, ids)));
     }
 
     private Mono<Stored> lockedRows() {
@@ -237,12 +239,17 @@ public class DirectoryImportService {
     }
 
     private Mono<Stored> storedRows() {
-        return organisations.current().flatMap(known -> places.export(known)
-                .zipWith(
-                        areaRoles
-                                .exportRows(known.own().map(Organisation::name).orElse(""))
-                                .collectList(),
-                        (all, people) -> new Stored(all.directory(), known, new DirectoryRows(all.rows(), people))));
+        return organisations
+                .current()
+                .flatMap(known -> places.export(known)
+                        .zipWith(
+                                areaRoles
+                                        .exportRows(known.own()
+                                                .map(Organisation::name)
+                                                .orElse(""))
+                                        .collectList(),
+                                (all, people) ->
+                                        new Stored(all.directory(), known, new DirectoryRows(all.rows(), people))));
     }
 
     /**

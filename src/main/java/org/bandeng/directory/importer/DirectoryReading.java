@@ -52,8 +52,9 @@ public record DirectoryReading(
 
     /** Returns the notices and the assumed answers in English. */
     List<String> warnings() {
-        return Stream.concat(notices.stream(), questions.stream().filter(each -> !each.answer()
-                        .isEmpty()))
+        return Stream.concat(
+                        notices.stream(),
+                        questions.stream().filter(each -> !each.answer().isEmpty()))
                 .map(Object::toString)
                 .toList();
     }

@@ -130,8 +130,9 @@ final class DirectoryRow {
         if (!cell(field).isEmpty() || is(Dialect.EXPORT) || above(field).isEmpty()) {
             return Optional.of(cell(field));
         }
-        return Optional.of(above(field)).filter(text -> askIfAbove(field, "", DirectoryQuestion.LEAVE_OUT)
-                .equals(DirectoryQuestion.ABOVE));
+        return Optional.of(above(field))
+                .filter(text ->
+                        askIfAbove(field, "", DirectoryQuestion.LEAVE_OUT).equals(DirectoryQuestion.ABOVE));
     }
 
     /** Returns the answer; empty while there is none. */

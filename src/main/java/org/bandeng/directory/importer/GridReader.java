@@ -159,9 +159,10 @@ final class GridReader {
     }
 
     private static void remember(Map<String, Set<String>> compoundsByNumber, List<String> names, String compound) {
-        numberOf(names).ifPresent(number -> compoundsByNumber
-                .computeIfAbsent(number, any -> new HashSet<>())
-                .add(compound));
+        numberOf(names)
+                .ifPresent(number -> compoundsByNumber
+                        .computeIfAbsent(number, any -> new HashSet<>())
+                        .add(compound));
     }
 
     /** Returns one spelling of a path's first name, if that is only a number: 1网格 for 第一网格. */

@@ -162,10 +162,11 @@ final class KnownOrganisations {
         if (is(written, Kind.COMMUNITY) || is(written, Kind.TOWN)) {
             return Optional.of(written);
         }
-        return authorityIn(written).flatMap(name -> kinds.keySet().stream()
-                .filter(each -> is(each, Kind.COMMUNITY) || is(each, Kind.TOWN))
-                .filter(each -> authorityIn(each).equals(Optional.of(name)))
-                .findFirst());
+        return authorityIn(written)
+                .flatMap(name -> kinds.keySet().stream()
+                        .filter(each -> is(each, Kind.COMMUNITY) || is(each, Kind.TOWN))
+                        .filter(each -> authorityIn(each).equals(Optional.of(name)))
+                        .findFirst());
     }
 
     /** 万科 is 万科物业, but 梦园 alone may as well be the compound or the community. */

@@ -96,9 +96,10 @@ final class PeopleReader {
     void read(Map<DirectoryRow, List<Node>> placesByRow) {
         RoleReader titles = startTable(List.copyOf(placesByRow.keySet()));
         for (Map.Entry<DirectoryRow, List<Node>> each : placesByRow.entrySet()) {
-            readHolders(each.getKey(), titles, () -> each.getValue().stream()
-                    .map(Node::fullName)
-                    .toList());
+            readHolders(
+                    each.getKey(),
+                    titles,
+                    () -> each.getValue().stream().map(Node::fullName).toList());
             if (isFull(each.getKey())) {
                 return;
             }

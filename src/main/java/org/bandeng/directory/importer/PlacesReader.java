@@ -92,9 +92,10 @@ final class PlacesReader {
                 break;
             }
         }
-        grids.read(placesByRow, continued).forEach((row, grid) -> placesByRow.getOrDefault(row, List.of()).stream()
-                .filter(ofThisFile::containsKey)
-                .forEach(place -> state(row, place, Field.GRID, grid)));
+        grids.read(placesByRow, continued)
+                .forEach((row, grid) -> placesByRow.getOrDefault(row, List.of()).stream()
+                        .filter(ofThisFile::containsKey)
+                        .forEach(place -> state(row, place, Field.GRID, grid)));
         completeCompounds(placesByRow);
         return placesByRow;
     }
@@ -102,8 +103,8 @@ final class PlacesReader {
     /** Gives each compound what the rows of its buildings say about it. */
     private void completeCompounds(Map<DirectoryRow, List<Node>> placesByRow) {
         Map<Node, Map<Node, CompoundValues.Part>> byCompound = new LinkedHashMap<>();
-        placesByRow.forEach((row, places) -> places.forEach(
-                place -> Optional.ofNullable(ofThisFile.get(place)).ifPresent(stated -> byCompound
+        placesByRow.forEach((row, places) -> places.forEach(place -> Optional.ofNullable(ofThisFile.get(place))
+                .ifPresent(stated -> byCompound
                         .computeIfAbsent(place.compound(), any -> new LinkedHashMap<>())
                         .putIfAbsent(place, new CompoundValues.Part(row, place.path(), stated.kinds, stated.values)))));
         byCompound.forEach((compound, parts) -> compounds

@@ -57,8 +57,9 @@ final class FlatKeys {
                 && columns.first(Meaning.ROOM)
                         .map(room -> !columns.has(Meaning.BUILDING)
                                 && KEY.matcher(headerOf(room)).matches()
-                                && table.rows().stream().allMatch(row -> WrittenAddress.parse(row.cell(room))
-                                        .isEmpty()))
+                                && table.rows().stream()
+                                        .allMatch(row -> WrittenAddress.parse(row.cell(room))
+                                                .isEmpty()))
                         .orElse(true);
     }
 

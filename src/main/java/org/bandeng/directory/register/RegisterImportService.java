@@ -113,13 +113,15 @@ public class RegisterImportService {
     /** Returns what is stored of each of these flats that exists. */
     private Mono<List<StoredFlat>> storedFlats(Register register, Map<FlatAddress, Register.Address> addresses) {
         return batches(addresses.keySet())
-                .concatMap(batch -> storedAtDoorsOf(batch).flatMapIterable(stored -> batch.stream()
-                        .flatMap(address -> stored.at(address).stream())
-                        .map(home -> storedFlat(
-                                home,
-                                Objects.requireNonNull(addresses.get(home.flat().address())),
-                                register))
-                        .toList()))
+                .concatMap(batch -> storedAtDoorsOf(batch)
+                        .flatMapIterable(stored -> batch.stream()
+                                .flatMap(address -> stored.at(address).stream())
+                                .map(home -> storedFlat(
+                                        home,
+                                        Objects.requireNonNull(
+                                                addresses.get(home.flat().address())),
+                                        register))
+                                .toList()))
                 .collectList();
     }
 

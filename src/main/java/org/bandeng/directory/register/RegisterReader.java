@@ -288,8 +288,10 @@ final class RegisterReader {
                 .flatMap(title -> addressIn(title).stream())
                 .min(Comparator.comparing(found -> found.unit().isEmpty()))
                 .orElse(AddressReader.NOWHERE);
-        return new Section(compound, address, titles.stream().anyMatch(title -> Titles.compoundIn(title)
-                .isPresent()));
+        return new Section(
+                compound,
+                address,
+                titles.stream().anyMatch(title -> Titles.compoundIn(title).isPresent()));
     }
 
     /** A heading that is neither a door nor a known compound may be an unknown compound. */

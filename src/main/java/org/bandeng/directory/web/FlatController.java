@@ -101,11 +101,13 @@ class FlatController {
 
     @PostMapping("/delete-flat")
     Mono<String> delete(@PathVariable long id, Form form, ServerWebExchange exchange) {
-        return visible(id, form.user(), exchange).flatMap(household -> flats.delete(List.of(id))
-                .then(places.directory())
-                .mapNotNull(directory -> directory.buildingOf(household.flat().door()))
-                .map(building -> "redirect:/inbox/buildings/" + building.value())
-                .defaultIfEmpty("redirect:/inbox/residents"));
+        return visible(id, form.user(), exchange)
+                .flatMap(household -> flats.delete(List.of(id))
+                        .then(places.directory())
+                        .mapNotNull(directory ->
+                                directory.buildingOf(household.flat().door()))
+                        .map(building -> "redirect:/inbox/buildings/" + building.value())
+                        .defaultIfEmpty("redirect:/inbox/residents"));
     }
 
     private static long item(Form form) {

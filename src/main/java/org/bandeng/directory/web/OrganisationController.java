@@ -64,8 +64,9 @@ class OrganisationController {
             @RequestParam(defaultValue = "false") boolean ticked,
             Model model) {
         model.addAttribute("text", text).addAttribute("of", of).addAttribute("ticked", ticked);
-        return organisations.current().flatMap(all -> overview(all)
-                .zipWith(people.find(text.strip()), (overview, found) -> {
+        return organisations
+                .current()
+                .flatMap(all -> overview(all).zipWith(people.find(text.strip()), (overview, found) -> {
                     List<Person> listed = found.stream()
                             .filter(person -> of.isEmpty() || of.equals(employerKey(person, all)))
                             // Accounts come first, because the inbox asks for their employers.
@@ -102,9 +103,11 @@ class OrganisationController {
         OrganisationId id = optionalId(form, "id");
         Details details = details(form);
         String after = describe(details.name(), details.kind(), details.phone(), details.hours());
-        return audit(exchange, all -> all.find(id)
-                        .map(old -> describe(old.name(), old.kind(), old.phone(), old.hours()) + " → " + after)
-                        .orElse(after))
+        return audit(
+                        exchange,
+                        all -> all.find(id)
+                                .map(old -> describe(old.name(), old.kind(), old.phone(), old.hours()) + " → " + after)
+                                .orElse(after))
                 .then(id == null ? editor.add(details) : editor.update(id, details))
                 .thenReturn(redirect("saved"));
     }

@@ -83,9 +83,10 @@ class PlaceController {
     private static List<Row> rows(@Nullable PlaceId parent, PlaceDirectory directory, Map<PlaceId, Long> flats) {
         Map<PlaceId, List<Place>> contents = new HashMap<>();
         for (Place place : directory.places()) {
-            directory.selfAndAncestors(place).forEach(outer -> contents.computeIfAbsent(
-                            outer.id(), key -> new ArrayList<>())
-                    .add(place));
+            directory
+                    .selfAndAncestors(place)
+                    .forEach(outer -> contents.computeIfAbsent(outer.id(), key -> new ArrayList<>())
+                            .add(place));
         }
         return PlaceEditor.children(parent, directory).stream()
                 .map(place -> {

@@ -177,13 +177,13 @@ class StaffAccountController {
         String username = String.valueOf(form.username());
         return passwords
                 .hash(String.valueOf(form.password()))
-                .flatMap(hash -> transaction.transactional(
-                        Mono.justOrEmpty(meant.stream().findFirst())
-                                .flatMap(known -> accounts.addLogin(known.id(), username, rights.requestedRole(), hash))
-                                .switchIfEmpty(accounts.add(
-                                        username, String.valueOf(form.name()).strip(), rights.requestedRole(), hash))
-                                .flatMap(added -> scopes.restrictTo(added.id(), rights.areaNames())
-                                        .then(saveEmployer(added.id(), rights, exchange)))));
+                .flatMap(hash -> transaction.transactional(Mono.justOrEmpty(
+                                meant.stream().findFirst())
+                        .flatMap(known -> accounts.addLogin(known.id(), username, rights.requestedRole(), hash))
+                        .switchIfEmpty(accounts.add(
+                                username, String.valueOf(form.name()).strip(), rights.requestedRole(), hash))
+                        .flatMap(added -> scopes.restrictTo(added.id(), rights.areaNames())
+                                .then(saveEmployer(added.id(), rights, exchange)))));
     }
 
     /** Call it once the role is stored, because an administrator cannot work for a firm. */
@@ -215,15 +215,20 @@ class StaffAccountController {
             return refuse("admin-area", exchange);
         }
         return account(id)
-                .flatMap(member -> scopes.names().flatMap(areas -> scopes.of(staff)
-                        .flatMap(before -> change(member, areas.getOrDefault(staff, List.of()), form, exchange)
-                                .delayUntil(page -> passOnLostTickets(member, before)))))
+                .flatMap(member -> scopes.names()
+                        .flatMap(areas -> scopes.of(staff)
+                                .flatMap(before -> change(member, areas.getOrDefault(staff, List.of()), form, exchange)
+                                        .delayUntil(page -> passOnLostTickets(member, before)))))
                 .onErrorResume(ValidationException.class, broken -> refuse(broken.code(), exchange));
     }
 
     private Mono<Void> passOnLostTickets(StaffMember before, Scope scopeBefore) {
-        return areaRoles.refresh().then(accounts.find(before.id())).flatMap(after -> scopes.of(after.id())
-                .flatMap(scope -> ticketActions.reassignTicketsLostBy(before, scopeBefore, after.role(), scope)));
+        return areaRoles
+                .refresh()
+                .then(accounts.find(before.id()))
+                .flatMap(after -> scopes.of(after.id())
+                        .flatMap(scope ->
+                                ticketActions.reassignTicketsLostBy(before, scopeBefore, after.role(), scope)));
     }
 
     private Mono<String> change(StaffMember member, List<String> partsBefore, Rights form, ServerWebExchange exchange) {

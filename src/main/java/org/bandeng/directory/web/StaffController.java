@@ -116,10 +116,11 @@ class StaffController {
     /** Finds the active staff by a part of their name, role or area. */
     Mono<List<Person>> find(String text) {
         return Mono.defer(areaRoles::assignments)
-                .flatMap(roles -> places.directory().flatMap(directory -> staff.findActive()
-                        .map(member -> person(member, roles, directory))
-                        .filter(person -> person.matches(text))
-                        .collectList()));
+                .flatMap(roles -> places.directory()
+                        .flatMap(directory -> staff.findActive()
+                                .map(member -> person(member, roles, directory))
+                                .filter(person -> person.matches(text))
+                                .collectList()));
     }
 
     private static Person person(StaffMember member, RoleAssignments roleAssignments, PlaceDirectory directory) {
@@ -189,15 +190,16 @@ class StaffController {
     Mono<String> inviteAll(Model model) {
         return areaRoles
                 .assignments()
-                .flatMapMany(roles -> withoutWeChat().concatMap(member -> linkCodes
-                        .issue(member.id())
-                        .map(code -> new Invitation(
-                                member.name(),
-                                roles.of(member.id()).stream()
-                                        .map(AreaRole::role)
-                                        .distinct()
-                                        .toList(),
-                                code))))
+                .flatMapMany(roles -> withoutWeChat()
+                        .concatMap(member -> linkCodes
+                                .issue(member.id())
+                                .map(code -> new Invitation(
+                                        member.name(),
+                                        roles.of(member.id()).stream()
+                                                .map(AreaRole::role)
+                                                .distinct()
+                                                .toList(),
+                                        code))))
                 .collectList()
                 .doOnNext(all -> model.addAttribute("invitations", all)
                         .addAttribute("until", times.show(times.now().plus(LinkCodes.VALIDITY))))
@@ -205,8 +207,9 @@ class StaffController {
     }
 
     private Flux<StaffMember> withoutWeChat() {
-        return links.unfollowed().flatMapMany(unfollowed -> staff.findActive()
-                .filter(member -> member.weChat() == null || unfollowed.contains(member.id())));
+        return links.unfollowed()
+                .flatMapMany(unfollowed -> staff.findActive()
+                        .filter(member -> member.weChat() == null || unfollowed.contains(member.id())));
     }
 
     /** Deactivates a staff member and passes their tickets to the next assignee in line. */

@@ -59,10 +59,12 @@ public class CarOwnerLookup {
 
     /** Each compound has its own bay 23. */
     public Flux<Bay> bays(Ticket ticket, TicketVisibility visibility) {
-        return values(ticket.parking().bay(), ticket, visibility).concatMap(bay -> places.directory()
-                .flatMapMany(directory -> register.find(
-                        Set.of(SearchKey.bay(bay)), CarFinder.compoundOf(ticket, visibility.scope(), directory)))
-                .map(match -> new Bay(bay, owner(match, ticket, visibility))));
+        return values(ticket.parking().bay(), ticket, visibility)
+                .concatMap(bay -> places.directory()
+                        .flatMapMany(directory -> register.find(
+                                Set.of(SearchKey.bay(bay)),
+                                CarFinder.compoundOf(ticket, visibility.scope(), directory)))
+                        .map(match -> new Bay(bay, owner(match, ticket, visibility))));
     }
 
     private static Flux<String> values(String field, Ticket ticket, TicketVisibility visibility) {

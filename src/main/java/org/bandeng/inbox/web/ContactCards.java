@@ -43,21 +43,24 @@ class ContactCards {
                 .filter(Transcript.Line::inbound)
                 .map(Transcript.Line::text)
                 .toList();
-        return access.canSeeCard(user, resident.id()).flatMap(whole -> contacts.contact(resident.id())
-                .map(known -> whole ? known : known.firstNumberOnly())
-                .flatMap(known -> access.mayCall(user, resident.id()).flatMap(mayCall -> places.directory()
-                        .zipWith(
-                                owner,
-                                (directory, name) -> new ContactCard(
-                                        known.name(),
-                                        mayCall ? known.phone() : known.masked(),
-                                        directory.nameOf(resident.home()),
-                                        resident.homeRoom(),
-                                        mayCall
-                                                && whole
-                                                && !resident.isErased()
-                                                && !resident.openId().isOffice(),
-                                        ContactCard.suggest(known, said),
-                                        name)))));
+        return access.canSeeCard(user, resident.id())
+                .flatMap(whole -> contacts.contact(resident.id())
+                        .map(known -> whole ? known : known.firstNumberOnly())
+                        .flatMap(known -> access.mayCall(user, resident.id())
+                                .flatMap(mayCall -> places.directory()
+                                        .zipWith(
+                                                owner,
+                                                (directory, name) -> new ContactCard(
+                                                        known.name(),
+                                                        mayCall ? known.phone() : known.masked(),
+                                                        directory.nameOf(resident.home()),
+                                                        resident.homeRoom(),
+                                                        mayCall
+                                                                && whole
+                                                                && !resident.isErased()
+                                                                && !resident.openId()
+                                                                        .isOffice(),
+                                                        ContactCard.suggest(known, said),
+                                                        name)))));
     }
 }

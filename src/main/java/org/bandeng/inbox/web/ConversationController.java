@@ -115,10 +115,12 @@ class ConversationController {
                 .then(form.has("keepDraft") ? Mono.empty() : drafts.delete(author, resident))
                 .then(form.has("answer") ? answers.recordUse(form.number("answer")) : Mono.empty())
                 .thenReturn(redirectBack(id, form))
-                .onErrorResume(ValidationException.class, rejected -> (form.has("keepDraft")
-                                ? Mono.<Void>empty()
-                                : drafts.save(author, resident, form.value("text")))
-                        .thenReturn(redirectBack(id, form) + "?problem=" + rejected.code()));
+                .onErrorResume(
+                        ValidationException.class,
+                        rejected -> (form.has("keepDraft")
+                                        ? Mono.<Void>empty()
+                                        : drafts.save(author, resident, form.value("text")))
+                                .thenReturn(redirectBack(id, form) + "?problem=" + rejected.code()));
     }
 
     private Mono<Void> send(ResidentId resident, @Nullable Long ticket, Form form, @Nullable FilePart picture) {

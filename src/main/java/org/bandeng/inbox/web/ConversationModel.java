@@ -47,8 +47,9 @@ public class ConversationModel {
 
     /** The browser saves a draft a moment after the last key, which may be after the reply was sent. Such a draft is left out. */
     private Mono<String> draft(StaffId author, ResidentId resident) {
-        return drafts.find(author, resident).filterWhen(draft -> transcript
-                .typedByStaff(resident, SENT_REPLIES)
-                .map(sent -> sent.values().stream().noneMatch(text -> text.startsWith(draft))));
+        return drafts.find(author, resident)
+                .filterWhen(draft -> transcript
+                        .typedByStaff(resident, SENT_REPLIES)
+                        .map(sent -> sent.values().stream().noneMatch(text -> text.startsWith(draft))));
     }
 }

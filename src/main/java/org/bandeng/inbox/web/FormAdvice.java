@@ -52,10 +52,13 @@ class FormAdvice implements WebFluxConfigurer, HandlerMethodArgumentResolver {
 
     @Override
     public Mono<Object> resolveArgument(MethodParameter parameter, BindingContext context, ServerWebExchange exchange) {
-        return StaffUser.current().flatMap(user -> scopes.of(user.id()).flatMap(scope -> fields(exchange)
-                .zipWith(
-                        places.directory(),
-                        (fields, directory) -> new Form(fields, user, scope, words -> placesNamed(words, directory)))));
+        return StaffUser.current()
+                .flatMap(user -> scopes.of(user.id())
+                        .flatMap(scope -> fields(exchange)
+                                .zipWith(
+                                        places.directory(),
+                                        (fields, directory) -> new Form(
+                                                fields, user, scope, words -> placesNamed(words, directory)))));
     }
 
     /** Reads the text fields, also those of a form that has a file. */

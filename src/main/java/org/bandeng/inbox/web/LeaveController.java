@@ -89,11 +89,13 @@ class LeaveController {
     }
 
     private Flux<Absence> absences(StaffUser user, List<StaffMember> managed) {
-        return access.visibilityOf(user).flatMapMany(visibility -> staff.findActive()
-                .concatMap(member -> leaves.backOn(member.id()).flatMap(back -> service.jobsOf(member.id(), back)
-                        .filter(job -> visibility.mayWorkOn(job.ticket()))
-                        .collectList()
-                        .map(jobs -> new Absence(member, back, managed.contains(member), jobs)))));
+        return access.visibilityOf(user)
+                .flatMapMany(visibility -> staff.findActive()
+                        .concatMap(member -> leaves.backOn(member.id())
+                                .flatMap(back -> service.jobsOf(member.id(), back)
+                                        .filter(job -> visibility.mayWorkOn(job.ticket()))
+                                        .collectList()
+                                        .map(jobs -> new Absence(member, back, managed.contains(member), jobs)))));
     }
 
     private Flux<StaffMember> managedBy(StaffUser user) {

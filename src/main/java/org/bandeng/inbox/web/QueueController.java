@@ -149,8 +149,9 @@ public class QueueController {
     private Mono<Page> merged(
             QueueRepository.Reader reader, ListFilter filter, TicketQueries.Page found, List<QueueEntry> residents) {
         return queue.entriesOf(reader, found.tickets())
-                .concatWith(Flux.fromIterable(residents).filter(row -> found.tickets().stream()
-                        .noneMatch(ticket -> ticket.resident().value() == row.residentId())))
+                .concatWith(Flux.fromIterable(residents)
+                        .filter(row -> found.tickets().stream()
+                                .noneMatch(ticket -> ticket.resident().value() == row.residentId())))
                 .collectList()
                 .map(rows -> new Page(rows, found.next() == null ? "" : filter.query(found.next())));
     }

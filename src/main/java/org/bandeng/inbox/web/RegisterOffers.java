@@ -49,17 +49,18 @@ class RegisterOffers {
                 .map(known ->
                         keysOf(known.phone() + ContactCard.suggest(known, said).phone()))
                 .filter(keys -> !keys.isEmpty() && visibility.seesResidents())
-                .flatMap(keys -> places.directory().flatMap(directory -> households
-                        .with(keys, visibility.scope())
-                        .filter(home -> home.linkOf(resident.id())
-                                .filter(link -> link.evidence() == Household.Evidence.STAFF)
-                                .isEmpty())
-                        .map(Household::flat)
-                        .filterWhen(flat -> isNamedBy(resident, flat, directory))
-                        .collectList()
-                        .filter(flats -> flats.size() == 1)
-                        .map(flats -> flats.get(0))
-                        .map(flat -> new Offer(flat.id(), directory.nameOf(flat.door()), flat.room()))));
+                .flatMap(keys -> places.directory()
+                        .flatMap(directory -> households
+                                .with(keys, visibility.scope())
+                                .filter(home -> home.linkOf(resident.id())
+                                        .filter(link -> link.evidence() == Household.Evidence.STAFF)
+                                        .isEmpty())
+                                .map(Household::flat)
+                                .filterWhen(flat -> isNamedBy(resident, flat, directory))
+                                .collectList()
+                                .filter(flats -> flats.size() == 1)
+                                .map(flats -> flats.get(0))
+                                .map(flat -> new Offer(flat.id(), directory.nameOf(flat.door()), flat.room()))));
     }
 
     private static Set<SearchKey> keysOf(String phones) {

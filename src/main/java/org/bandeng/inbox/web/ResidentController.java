@@ -68,22 +68,25 @@ class ResidentController {
             @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String text, Model model) {
         String words = SearchText.normalize(text);
         model.addAttribute("text", text);
-        return access.reader(user).flatMap(reader -> households
-                .within(reader.visibility().scope())
-                .zipWith(places.directory(), ResidentList::new)
-                .doOnNext(list -> addHouseholds(list, words, reader.visibility().scope(), model))
-                .flatMap(list -> queue.contacts(
-                                reader,
-                                words,
-                                contacts.hash(words),
-                                placesNamed(words, list.directory()),
-                                MAX_RESIDENTS)
-                        .switchIfEmpty(queue.livingAt(reader, words, list.directory()))
-                        .filterWhen(found -> access.isCardVisible(reader.visibility(), new ResidentId(found.id())))
-                        .map(list::row)
-                        .collectList())
-                .doOnNext(rows -> model.addAttribute("contacts", rows))
-                .thenReturn("inbox/residents"));
+        return access.reader(user)
+                .flatMap(reader -> households
+                        .within(reader.visibility().scope())
+                        .zipWith(places.directory(), ResidentList::new)
+                        .doOnNext(list ->
+                                addHouseholds(list, words, reader.visibility().scope(), model))
+                        .flatMap(list -> queue.contacts(
+                                        reader,
+                                        words,
+                                        contacts.hash(words),
+                                        placesNamed(words, list.directory()),
+                                        MAX_RESIDENTS)
+                                .switchIfEmpty(queue.livingAt(reader, words, list.directory()))
+                                .filterWhen(
+                                        found -> access.isCardVisible(reader.visibility(), new ResidentId(found.id())))
+                                .map(list::row)
+                                .collectList())
+                        .doOnNext(rows -> model.addAttribute("contacts", rows))
+                        .thenReturn("inbox/residents"));
     }
 
     private static void addHouseholds(ResidentList list, String words, Scope scope, Model model) {

@@ -70,8 +70,9 @@ class ScopeFilter implements WebFilter {
     }
 
     private Mono<Void> require(Mono<Boolean> allowed, HttpStatus otherwise, ServerWebExchange exchange) {
-        return allowed.filter(yes -> !yes).flatMap(no -> audit.recordAccessDenied(exchange)
-                .then(Mono.error(() -> new ResponseStatusException(otherwise))));
+        return allowed.filter(yes -> !yes)
+                .flatMap(no -> audit.recordAccessDenied(exchange)
+                        .then(Mono.error(() -> new ResponseStatusException(otherwise))));
     }
 
     private Mono<Boolean> isAllowed(StaffUser user, PathContainer path) {

@@ -26,11 +26,10 @@ public record ThreadLine(Transcript.Line line, String time, boolean canResend) {
             "https://apis.map.qq.com/uri/v1/marker?marker=coord:%s,%s;title:%s&referer=bandeng";
 
     static ThreadLine of(Transcript.Line line, Times times) {
-        boolean canResend =
-                switch (line.delivery()) {
-                    case "failed", "unconfirmed", "held" -> true;
-                    default -> false;
-                };
+        boolean canResend = switch (line.delivery()) {
+            case "failed", "unconfirmed", "held" -> true;
+            default -> false;
+        };
         return new ThreadLine(line, times.show(line.at()), canResend);
     }
 

@@ -79,8 +79,11 @@ class ThreadModel {
                 .addAttribute("home", register.homeOf(resident, visibility))
                 .addAttribute(
                         "tickets", tickets.reportedBy(resident.id(), TICKETS).filter(visibility::covers))
-                .addAttribute("homeVisits", homeVisits.findOpen(resident.id()).filter(task -> part.messages()
-                        .test(task.messageId())))
+                .addAttribute(
+                        "homeVisits",
+                        homeVisits
+                                .findOpen(resident.id())
+                                .filter(task -> part.messages().test(task.messageId())))
                 // An unfinished report has no place yet, and so is in no scope.
                 .addAttribute(
                         "underWay",

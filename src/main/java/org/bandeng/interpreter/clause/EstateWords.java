@@ -74,8 +74,9 @@ public record EstateWords(Clause said) {
         boolean negatesName = Denials.in(said.text()).stream()
                 .map(reader()::estateNamedIn)
                 .anyMatch(estate -> estate != null && reader().directory().contains(estate.id(), alarm.placeId()));
-        boolean beginsWithNo = Clauses.of(said.text()).stream().limit(1).anyMatch(first -> said.read(first)
-                        .isListed(NO))
+        boolean beginsWithNo = Clauses.of(said.text()).stream()
+                        .limit(1)
+                        .anyMatch(first -> said.read(first).isListed(NO))
                 && !AlarmDenial.saysSafe(said.text(), said.message().analyses())
                 && said.text().chars().noneMatch(Character::isDigit)
                 && alarm.triage()

@@ -77,9 +77,11 @@ public final class Problems {
     }
 
     private static Optional<Problem> leading(Clause words) {
-        return concreteIn(words).stream().findFirst().map(first -> words.problem()
-                .filter(Problem::isConcrete)
-                .orElseGet(() -> new Problem(words, first.script())));
+        return concreteIn(words).stream()
+                .findFirst()
+                .map(first -> words.problem()
+                        .filter(Problem::isConcrete)
+                        .orElseGet(() -> new Problem(words, first.script())));
     }
 
     /** Cuts a clause in which two things have their own faults and no pause between them: 门禁坏了楼道灯也不亮. */

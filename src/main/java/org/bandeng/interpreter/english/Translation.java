@@ -128,10 +128,12 @@ public final class Translation {
         if (!HAN.matcher(text).find()) {
             return text.replace("，", ", ");
         }
-        return of(text, places).or(() -> byTerms(text)).orElseGet(() -> Stream.of(text.split("[，、]", -1))
-                .map(item -> whole(item, places).orElseGet(() -> places.apply(item)))
-                .filter(item -> !item.isEmpty())
-                .collect(Collectors.joining(", ")));
+        return of(text, places)
+                .or(() -> byTerms(text))
+                .orElseGet(() -> Stream.of(text.split("[，、]", -1))
+                        .map(item -> whole(item, places).orElseGet(() -> places.apply(item)))
+                        .filter(item -> !item.isEmpty())
+                        .collect(Collectors.joining(", ")));
     }
 
     private Optional<String> byTerms(String text) {

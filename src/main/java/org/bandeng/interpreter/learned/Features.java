@@ -127,8 +127,9 @@ final class Features {
                 new ArrayList<>(List.of("bias", "length" + bucket(part.letters().length(), LENGTHS)));
         addValues(part, facts);
         addQuestion(part, facts);
-        situation.reported().stream().findFirst().ifPresent(ticket -> relation(part, ticket)
-                .forEach(fact -> facts.add("latest " + fact)));
+        situation.reported().stream()
+                .findFirst()
+                .ifPresent(ticket -> relation(part, ticket).forEach(fact -> facts.add("latest " + fact)));
         facts.add("asked" + situation.asked().isEmpty() + situation.sender().staff() + (situation.emergency() == null));
         if (before != null || after != null) {
             String position = before == null ? "first" : "later";

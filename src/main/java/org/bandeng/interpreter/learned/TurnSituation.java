@@ -176,21 +176,20 @@ public record TurnSituation(
     private static OpenQuestion open(Question question, List<KnownTicket> tickets) {
         String script = question.script();
         if (script != null) {
-            SlotType slot =
-                    switch (question.type()) {
-                        case "place" -> SlotType.place(false);
-                        case "join" -> SlotType.joins();
-                        case "number" -> SlotType.number(0, Integer.MAX_VALUE, "");
-                        case "time" -> SlotType.time("any");
-                        case "choice" ->
-                            new ChoiceSlot(orEmpty(question.options()).stream()
-                                    .collect(Collectors.toMap(
-                                            option -> option,
-                                            option -> new ChoiceSlot.Option(option, List.of()),
-                                            (one, same) -> one,
-                                            LinkedHashMap::new)));
-                        default -> SlotType.plain(question.type());
-                    };
+            SlotType slot = switch (question.type()) {
+                case "place" -> SlotType.place(false);
+                case "join" -> SlotType.joins();
+                case "number" -> SlotType.number(0, Integer.MAX_VALUE, "");
+                case "time" -> SlotType.time("any");
+                case "choice" ->
+                    new ChoiceSlot(orEmpty(question.options()).stream()
+                            .collect(Collectors.toMap(
+                                    option -> option,
+                                    option -> new ChoiceSlot.Option(option, List.of()),
+                                    (one, same) -> one,
+                                    LinkedHashMap::new)));
+                default -> SlotType.plain(question.type());
+            };
             String opening = orEmpty(question.opening());
             return new OpenQuestion.OfDialog(
                     script,

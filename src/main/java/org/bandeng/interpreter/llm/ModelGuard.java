@@ -77,8 +77,9 @@ public final class ModelGuard {
                 || situation.sender().withStaff()
                 || situation.askingScript().filter(ModelGuard::isSensitive).isPresent()
                 || hasConfidentialDialog(situation.dialog(), situation.scripts())
-                || situation.featureQuestions().anyMatch(asked -> asked.question()
-                        .takesText());
+                || situation
+                        .featureQuestions()
+                        .anyMatch(asked -> asked.question().takesText());
     }
 
     private static String scriptOf(Command command) {

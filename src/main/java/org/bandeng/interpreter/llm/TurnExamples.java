@@ -56,8 +56,9 @@ final class TurnExamples {
         Map<String, IntStream.Builder> found = new HashMap<>();
         for (LabelledTurn turn : turns) {
             if (isUsable(turn)) {
-                grams(turn.message()).forEach(gram -> found.computeIfAbsent(gram, key -> IntStream.builder())
-                        .add(examples.size()));
+                grams(turn.message())
+                        .forEach(gram -> found.computeIfAbsent(gram, key -> IntStream.builder())
+                                .add(examples.size()));
                 examples.add(example(turn));
             }
         }

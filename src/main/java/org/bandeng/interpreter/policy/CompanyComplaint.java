@@ -61,10 +61,11 @@ record CompanyComplaint(Turn turn, Situation situation, Clause said, Decision de
 
     /** Returns the opening of a request as a repair, if its fault has an address of its own or cannot wait. */
     Optional<Input.Words> leadingFault(Input.Words request, Clause all) {
-        return openingFault(all).flatMap(fault -> Problems.concreteIn(fault).stream()
-                .findFirst()
-                .map(problem -> request.withText(fault.text())
-                        .forScript(problem.script().name())));
+        return openingFault(all)
+                .flatMap(fault -> Problems.concreteIn(fault).stream()
+                        .findFirst()
+                        .map(problem -> request.withText(fault.text())
+                                .forScript(problem.script().name())));
     }
 
     /** The repair must not wait for the community because a complaint follows it. A language model's category stays. */

@@ -188,9 +188,12 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                 : said.isYes()
                         || (said.length() <= FEW_LETTERS
                                 && names().in(said.text(), situation.jobs()).isEmpty()
-                                && turn.readings().shareOf(label -> List.of(
-                                                        JobSteps.ACCEPT, JobSteps.ACCEPT + JobSteps.ALL, "thanks")
-                                                .contains(label.kind()))
+                                && turn.readings()
+                                                .shareOf(label -> List.of(
+                                                                JobSteps.ACCEPT,
+                                                                JobSteps.ACCEPT + JobSteps.ALL,
+                                                                "thanks")
+                                                        .contains(label.kind()))
                                         >= Thresholds.SURE);
         if (!nods
                 || (said.has(Cue.THANKS) && !said.isYes())

@@ -28,11 +28,12 @@ record PlainAnswers(Turn turn, Situation situation, Clause said, Decision decisi
             return Stream.of(answer);
         }
         boolean besideReport = turn.startsReport() && said.announcesMatter() && !asked.isAboutMediation();
-        Optional<Command> plain = openQuestion(asked).flatMap(open -> new TopicAnswer(new OptionReader(open), text)
-                .plain()
-                // The report after a vote is not its reason.
-                .map(match -> besideReport ? new OptionReader.Match(match.value(), "") : match)
-                .map(match -> GeneralCommand.AnswerFeature.of(open, match, text)));
+        Optional<Command> plain = openQuestion(asked)
+                .flatMap(open -> new TopicAnswer(new OptionReader(open), text)
+                        .plain()
+                        // The report after a vote is not its reason.
+                        .map(match -> besideReport ? new OptionReader.Match(match.value(), "") : match)
+                        .map(match -> GeneralCommand.AnswerFeature.of(open, match, text)));
         if (plain.isPresent() || !new TopicEvidence(turn, said, asked).isOtherProblem()) {
             return Stream.of(plain.orElse(GeneralCommand.Feature.about(asked, GeneralCommand.Feature.NOTE, text)));
         }

@@ -208,7 +208,8 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
     private Stream<KnownTicket> tickets(Decision meant) {
         return Stream.concat(
                 meant.named(),
-                meant.each(GeneralCommand.AnswerQuestions.class).flatMap(asked -> situation.reported().stream()
-                        .filter(ticket -> ticket.number().equals(asked.ticket()))));
+                meant.each(GeneralCommand.AnswerQuestions.class)
+                        .flatMap(asked -> situation.reported().stream()
+                                .filter(ticket -> ticket.number().equals(asked.ticket()))));
     }
 }

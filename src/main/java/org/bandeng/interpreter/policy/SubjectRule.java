@@ -77,8 +77,9 @@ record SubjectRule(Turn turn, Situation situation, Clause said, Decision decisio
         return turn.subject() instanceof Subject.OfTicket about
                 && about.ticket().isOwn()
                 && about.ticket().isOpen()
-                && situation.featureQuestions().anyMatch(asked -> asked.question()
-                        .isAboutTopic())
+                && situation
+                        .featureQuestions()
+                        .anyMatch(asked -> asked.question().isAboutTopic())
                 && said.denied().anyMatch(denied -> denied.has(Cue.COMPLAINT))
                 && !said.statesFault();
     }

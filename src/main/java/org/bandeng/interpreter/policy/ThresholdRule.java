@@ -102,8 +102,10 @@ record ThresholdRule(Turn turn, Readings readings) {
         if (command instanceof FollowUpCommand.NotFixed fault && !fault.ticket().isOpen()) {
             // A neighbour who has just rated the work may only be giving the reason for their score.
             boolean sure = (fault.ticket().isOwn() || !fault.ticket().rated())
-                    && reaches(Thresholds.SURE, FollowUpCommand.NotFixed.class, same -> same.ticket()
-                            .equals(fault.ticket()))
+                    && reaches(
+                            Thresholds.SURE,
+                            FollowUpCommand.NotFixed.class,
+                            same -> same.ticket().equals(fault.ticket()))
                     && new Verdict(turn.said().read(fault.words())).saysNotFixed();
             return new FollowUpCommand.NotFixed(fault.ticket(), sure, fault.words());
         }

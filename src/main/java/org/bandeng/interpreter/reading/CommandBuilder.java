@@ -93,8 +93,10 @@ public final class CommandBuilder {
         Input.Words words = message.words();
         Optional<Command> command;
         if (label.verb() == Verb.RAISE_ALARM) {
-            command = situation.scripts().forEvent("emergency").map(script -> new EmergencyBuilder(situation, message)
-                    .alarm(message.alarm(), message.text()));
+            command = situation
+                    .scripts()
+                    .forEvent("emergency")
+                    .map(script -> new EmergencyBuilder(situation, message).alarm(message.alarm(), message.text()));
         } else if (label.verb() == Verb.ANSWER) {
             command = situation.dialogQuestion().map(asked -> new DialogCommand.Answer(words));
         } else if (label.isReport()) {
@@ -134,16 +136,15 @@ public final class CommandBuilder {
             return new ScheduleBuilder(situation, message).build(label).stream().toList();
         }
         Optional<KnownTicket> ticket = situation.ticket(label.target());
-        Optional<Command> command =
-                switch (label.verb()) {
-                    case START -> reports.start(label);
-                    case RAISE_ALARM -> reports.start(new Label(Verb.START, "today", "", label.words()));
-                    case ASK -> reports.ask(label);
-                    case ANSWER -> new AnswerBuilder(situation, message).answer(label);
+        Optional<Command> command = switch (label.verb()) {
+            case START -> reports.start(label);
+            case RAISE_ALARM -> reports.start(new Label(Verb.START, "today", "", label.words()));
+            case ASK -> reports.ask(label);
+            case ANSWER -> new AnswerBuilder(situation, message).answer(label);
 
-                    case WORK -> Optional.of(new GeneralCommand.Work(label.kind(), jobOf(label), words.text(), true));
-                    default -> ticket.isPresent() ? aboutTicket(label, ticket.get(), words) : general(label, words);
-                };
+            case WORK -> Optional.of(new GeneralCommand.Work(label.kind(), jobOf(label), words.text(), true));
+            default -> ticket.isPresent() ? aboutTicket(label, ticket.get(), words) : general(label, words);
+        };
         return command.stream().toList();
     }
 

@@ -32,10 +32,12 @@ public record LearnedInterpreter(Labeller labeller) {
                 ? given.without(OpenQuestion.OfConfirmation.class)
                 : given;
         CommandBuilder builder = new CommandBuilder(situation, message);
-        boolean namesOption = situation.featureQuestions().anyMatch(asked -> new OptionReader(asked)
-                .match(message.text())
-                .filter(match -> !match.value().isEmpty())
-                .isPresent());
+        boolean namesOption = situation
+                .featureQuestions()
+                .anyMatch(asked -> new OptionReader(asked)
+                        .match(message.text())
+                        .filter(match -> !match.value().isEmpty())
+                        .isPresent());
         // A vote with a reason stays a vote, however much the reason sounds like a report.
         List<Labeller.Reading> readings = (message.isEnglish() ? Labeller.of(message) : labeller)
                 .labels(situation, message, namesOption ? 1e-9 : LEAST_PROBABILITY);

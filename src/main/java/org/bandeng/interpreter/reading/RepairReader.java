@@ -111,8 +111,9 @@ public record RepairReader(Situation situation, Message message) {
 
     private boolean isRoom(Repair repair, String value) {
         return repair == Repair.PLACE
-                && candidates().stream().anyMatch(ticket -> message.correctedPlace(value, ticket)
-                        .isClear());
+                && candidates().stream()
+                        .anyMatch(
+                                ticket -> message.correctedPlace(value, ticket).isClear());
     }
 
     private boolean hasOtherSubject() {

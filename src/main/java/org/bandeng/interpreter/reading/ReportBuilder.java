@@ -283,8 +283,9 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
     }
 
     private Optional<Script> specific(String words) {
-        return choice().taught(words).or(() -> choice().specific(
-                        new Sentences(Clause.of(situation, message).read(words)).body()));
+        return choice().taught(words)
+                .or(() -> choice().specific(
+                                new Sentences(Clause.of(situation, message).read(words)).body()));
     }
 
     /** Returns the category of a report that has come in pieces, which is that of the whole. */

@@ -92,10 +92,11 @@ public record ScheduleBuilder(Situation situation, Message message) {
     /** Without a time that can be read, the words are only passed on. */
     public Optional<Command> build(Label label) {
         Input.Words words = message.words(label.words());
-        return ticketOf(label).map(ticket -> step(label.kind(), ticket, words)
-                .orElseGet(() -> ticket.isAssigned()
-                        ? new GeneralCommand.Work(JobSteps.TELL_RESIDENT, ticket.number(), words.text(), true)
-                        : new FollowUpCommand.Comment(ticket, TIME, words)));
+        return ticketOf(label)
+                .map(ticket -> step(label.kind(), ticket, words)
+                        .orElseGet(() -> ticket.isAssigned()
+                                ? new GeneralCommand.Work(JobSteps.TELL_RESIDENT, ticket.number(), words.text(), true)
+                                : new FollowUpCommand.Comment(ticket, TIME, words)));
     }
 
     /** 明天下午能来吗 proposes a time. Any other question about the time is answered with the one that was named. */

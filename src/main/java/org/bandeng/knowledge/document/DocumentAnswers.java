@@ -32,17 +32,20 @@ class DocumentAnswers implements DocumentSource {
     @Override
     public Mono<FoundAnswer> answer(Enquiry enquiry, TextVectorizer vectorizer, Mono<Clearance> clearance) {
         // A search through all that may be stored takes too long for a thread that serves connections.
-        return documents.index().flatMap(index -> (model.isAvailable() ? clearance : Mono.<Clearance>empty())
-                .singleOptional()
-                .publishOn(Schedulers.parallel())
-                .flatMap(Mono::justOrEmpty)
-                // A model cannot know either which document is in force.
-                .filter(cleared -> !search(index, enquiry).disputed())
-                .flatMap(cleared -> Mono.just(related(index, enquiry, vectorizer))
-                        .filter(passages -> !passages.isEmpty())
-                        .flatMap(passages -> model.ask(enquiry, passages, documents.today(), cleared.senderName())))
-                .switchIfEmpty(Mono.defer(() -> Mono.justOrEmpty(quotation(index, enquiry))))
-                .filter(answer -> !answer.equals(FoundAnswer.NONE)));
+        return documents
+                .index()
+                .flatMap(index -> (model.isAvailable() ? clearance : Mono.<Clearance>empty())
+                        .singleOptional()
+                        .publishOn(Schedulers.parallel())
+                        .flatMap(Mono::justOrEmpty)
+                        // A model cannot know either which document is in force.
+                        .filter(cleared -> !search(index, enquiry).disputed())
+                        .flatMap(cleared -> Mono.just(related(index, enquiry, vectorizer))
+                                .filter(passages -> !passages.isEmpty())
+                                .flatMap(passages ->
+                                        model.ask(enquiry, passages, documents.today(), cleared.senderName())))
+                        .switchIfEmpty(Mono.defer(() -> Mono.justOrEmpty(quotation(index, enquiry))))
+                        .filter(answer -> !answer.equals(FoundAnswer.NONE)));
     }
 
     private static List<Passage> related(PassageIndex index, Enquiry enquiry, TextVectorizer vectorizer) {

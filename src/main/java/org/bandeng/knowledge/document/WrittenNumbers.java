@@ -53,9 +53,10 @@ final class WrittenNumbers {
         text = BARE_ONE.matcher(PERCENT.matcher(text).replaceAll("$1%").replace("一%", "1%"))
                 .replaceAll("|");
         text = DECIMAL.matcher(text).replaceAll(number -> value(number.group(1)) + "." + value(number.group(2)));
-        text = SCALED.matcher(text).replaceAll(number -> new BigDecimal(number.group(1))
-                .scaleByPowerOfTen(POWERS.indexOf(number.group(2)) + 1)
-                .toPlainString());
+        text = SCALED.matcher(text)
+                .replaceAll(number -> new BigDecimal(number.group(1))
+                        .scaleByPowerOfTen(POWERS.indexOf(number.group(2)) + 1)
+                        .toPlainString());
         text = NUMBER.matcher(text).replaceAll(number -> value(number.group()));
         text = HALF.matcher(AND_A_HALF.matcher(text).replaceAll("$1$2.5$3")).replaceAll("0.5");
         return SPACED_PHONE

@@ -58,14 +58,13 @@ final class WorkbookFile {
         try {
             return Spreadsheets.read(bytes, new MemoryBudget(MAX_HEAP_BYTES));
         } catch (UnreadableSpreadsheetException e) {
-            String code =
-                    switch (e.reason()) {
-                        case PASSWORD -> "document-password";
-                        case TOO_LARGE -> "document-too-large";
-                        case TOO_MANY_ROWS, TOO_MANY_CELLS, TOO_MUCH_CONTENT -> "document-too-long";
-                        case DAMAGED, OPEN_QUOTE -> "document-damaged";
-                        default -> "document-format";
-                    };
+            String code = switch (e.reason()) {
+                case PASSWORD -> "document-password";
+                case TOO_LARGE -> "document-too-large";
+                case TOO_MANY_ROWS, TOO_MANY_CELLS, TOO_MUCH_CONTENT -> "document-too-long";
+                case DAMAGED, OPEN_QUOTE -> "document-damaged";
+                default -> "document-format";
+            };
             throw new ValidationException(code, "file");
         }
     }

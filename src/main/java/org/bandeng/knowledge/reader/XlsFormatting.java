@@ -63,13 +63,12 @@ final class XlsFormatting {
         HSSFWorkbook workbook = cell.getSheet().getWorkbook();
         HSSFFont font = workbook.getFontAt(fontIndex);
         HSSFCellStyle style = cell.getCellStyle();
-        Integer ground =
-                switch (style.getFillPattern()) {
-                    case NO_FILL -> Legibility.WHITE;
-                    case SOLID_FOREGROUND ->
-                        style.getFillForegroundColor() < PALETTE_SIZE ? rgb(style.getFillForegroundColorColor()) : null;
-                    default -> null;
-                };
+        Integer ground = switch (style.getFillPattern()) {
+            case NO_FILL -> Legibility.WHITE;
+            case SOLID_FOREGROUND ->
+                style.getFillForegroundColor() < PALETTE_SIZE ? rgb(style.getFillForegroundColorColor()) : null;
+            default -> null;
+        };
         return font.getStrikeout()
                 ? Legibility.HIDDEN
                 : Legibility.ofColours(rgb(font.getHSSFColor(workbook)), ground)

@@ -114,27 +114,25 @@ class FormerOccasionController {
     }
 
     private Mono<String> atShift(Activity duty, Shift shift, String action, Form form) {
-        Mono<Void> work =
-                switch (action) {
-                    case "cancel" ->
-                        duties.cancel(shift)
-                                .then(notifications.send(
-                                        Mono.justOrEmpty(shift.residentId()).flux(),
-                                        notices.notice("former-shift-cancelled", duty, shift)
-                                                .with("note", form.text("note", 2000))));
-                    case "attended" -> {
-                        require(shift.status() != Shift.Status.CANCELLED, "changed", "");
-                        yield attendee(
-                                form,
-                                (resident, name) -> resident.equals(shift.residentId())
-                                        ? activities
-                                                .save(shift, resident, shift.name(), Shift.Status.CONFIRMED)
-                                                .then()
-                                        : duties.take(duty, shift, resident, name)
-                                                .then());
-                    }
-                    default -> Mono.empty();
-                };
+        Mono<Void> work = switch (action) {
+            case "cancel" ->
+                duties.cancel(shift)
+                        .then(notifications.send(
+                                Mono.justOrEmpty(shift.residentId()).flux(),
+                                notices.notice("former-shift-cancelled", duty, shift)
+                                        .with("note", form.text("note", 2000))));
+            case "attended" -> {
+                require(shift.status() != Shift.Status.CANCELLED, "changed", "");
+                yield attendee(
+                        form,
+                        (resident, name) -> resident.equals(shift.residentId())
+                                ? activities
+                                        .save(shift, resident, shift.name(), Shift.Status.CONFIRMED)
+                                        .then()
+                                : duties.take(duty, shift, resident, name).then());
+            }
+            default -> Mono.empty();
+        };
         Mono<Void> kept = activities.addProgress(duty.id(), shift.day() + " " + line(action, form));
         return notedIf(after(work.then(kept), duty), action, "open", "close", "party", "count");
     }
@@ -156,11 +154,13 @@ class FormerOccasionController {
                 yield activities.countItems(id, form.number("in"), form.number("out"));
             }
             case "attended" ->
-                attendee(form, (resident, name) -> activities
-                        .signUps(id, resident)
-                        .next()
-                        .switchIfEmpty(service.signUp(id, resident, name, 1, ""))
-                        .flatMap(signUp -> activities.attend(signUp, 0)));
+                attendee(
+                        form,
+                        (resident, name) -> activities
+                                .signUps(id, resident)
+                                .next()
+                                .switchIfEmpty(service.signUp(id, resident, name, 1, ""))
+                                .flatMap(signUp -> activities.attend(signUp, 0)));
             default -> activities.addProgress(id, line(action, form));
         };
     }

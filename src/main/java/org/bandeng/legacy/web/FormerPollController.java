@@ -53,8 +53,9 @@ class FormerPollController {
 
     @PostMapping("/inbox/canvasses/" + ID + "/close")
     Mono<Forward> close(@PathVariable long id, Form form) {
-        return subjects.number(CANVASS, id).map(topic -> Forward.to("/inbox/topics/" + topic + "/poll/count", form)
-                .with("close", true));
+        return subjects.number(CANVASS, id)
+                .map(topic -> Forward.to("/inbox/topics/" + topic + "/poll/count", form)
+                        .with("close", true));
     }
 
     /** Reads the ballot as the migration reads a stored one. */

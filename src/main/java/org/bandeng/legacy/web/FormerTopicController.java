@@ -81,9 +81,11 @@ class FormerTopicController {
 
     @PostMapping("/measures/{position:[0-9]+}/strike")
     Mono<Forward> strike(@PathVariable long id, @PathVariable int position, Form form) {
-        return topics.actionItems(id).skip(position - 1).next().map(item -> Forward.to(
-                        "/inbox/topics/" + id + "/action-items/strike", form)
-                .with("item", item.ticketNumber().value())
-                .with("reason", form.value("why")));
+        return topics.actionItems(id)
+                .skip(position - 1)
+                .next()
+                .map(item -> Forward.to("/inbox/topics/" + id + "/action-items/strike", form)
+                        .with("item", item.ticketNumber().value())
+                        .with("reason", form.value("why")));
     }
 }

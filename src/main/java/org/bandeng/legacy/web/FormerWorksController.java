@@ -164,10 +164,12 @@ class FormerWorksController {
 
     @PostMapping(ID + "/{action:hang|take-off}")
     Mono<Forward> link(@PathVariable long id, @PathVariable String action, Form form) {
-        return subjects.number(WORKS, id).map(works -> Forward.to(
-                        "/inbox/activities/" + works + (action.equals("hang") ? "/reports" : "/reports/remove"), form)
-                .with("tickets", form.value("ticket"))
-                .with("item", form.value("ticket")));
+        return subjects.number(WORKS, id)
+                .map(works -> Forward.to(
+                                "/inbox/activities/" + works + (action.equals("hang") ? "/reports" : "/reports/remove"),
+                                form)
+                        .with("tickets", form.value("ticket"))
+                        .with("item", form.value("ticket")));
     }
 
     private Instant time(Form form, String field, int hour) {

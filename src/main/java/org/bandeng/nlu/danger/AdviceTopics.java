@@ -76,9 +76,10 @@ public final class AdviceTopics {
     /** Beside an address or other news, a plan may show only in its own clause. */
     private static Optional<String> learned(String alarmKind, String words) {
         String text = PlainText.withoutCodes(words);
-        return above(MIN_PROBABILITY, alarmKind, text).or(() -> Findings.clausesOf(text).stream()
-                .flatMap(clause -> above(MIN_FOR_CLAUSE, alarmKind, clause).stream())
-                .findFirst());
+        return above(MIN_PROBABILITY, alarmKind, text)
+                .or(() -> Findings.clausesOf(text).stream()
+                        .flatMap(clause -> above(MIN_FOR_CLAUSE, alarmKind, clause).stream())
+                        .findFirst());
     }
 
     private static Optional<String> suspected(String words) {

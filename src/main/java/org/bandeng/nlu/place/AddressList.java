@@ -32,10 +32,12 @@ final class AddressList {
     /** Writes out short lists and the first range: 3、4号楼 becomes 3号楼、4号楼. */
     static String writeOut(String text) {
         String plain = RANGE.matcher(text).replaceFirst(AddressList::writeOutRange);
-        return SHORT_LIST.matcher(plain).replaceAll(list -> ONE_ITEM.matcher(list.group())
-                .results()
-                .map(item -> item.group() + list.group(1))
-                .collect(Collectors.joining("、")));
+        return SHORT_LIST
+                .matcher(plain)
+                .replaceAll(list -> ONE_ITEM.matcher(list.group())
+                        .results()
+                        .map(item -> item.group() + list.group(1))
+                        .collect(Collectors.joining("、")));
     }
 
     private static String writeOutRange(MatchResult range) {

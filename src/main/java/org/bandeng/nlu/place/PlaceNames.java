@@ -94,9 +94,10 @@ final class PlaceNames {
             switch (place.kind()) {
                 case COMPOUND, SPOT -> indexNames(place);
                 case BUILDING -> {
-                    numbers(place).forEach(number -> buildings
-                            .computeIfAbsent(number, key -> new ArrayList<>())
-                            .add(place));
+                    numbers(place)
+                            .forEach(number -> buildings
+                                    .computeIfAbsent(number, key -> new ArrayList<>())
+                                    .add(place));
                     indexAliases(place);
                 }
                 case UNIT -> indexAliases(place);
@@ -131,8 +132,9 @@ final class PlaceNames {
         Map<String, List<Place>> byNumber = new HashMap<>();
         for (Place child : children) {
             if (child.kind() == Place.Kind.UNIT) {
-                numbers(child).forEach(number -> byNumber.computeIfAbsent(number, key -> new ArrayList<>())
-                        .add(child));
+                numbers(child)
+                        .forEach(number -> byNumber.computeIfAbsent(number, key -> new ArrayList<>())
+                                .add(child));
             }
         }
         units.put(parent.id(), byNumber);
@@ -182,8 +184,10 @@ final class PlaceNames {
     }
 
     private void indexNames(Place place) {
-        allNames(place).distinct().forEach(name -> names.computeIfAbsent(name, key -> new ArrayList<>())
-                .add(place));
+        allNames(place)
+                .distinct()
+                .forEach(name ->
+                        names.computeIfAbsent(name, key -> new ArrayList<>()).add(place));
         String base = PHASE.replaceAll(ChineseNumbers.toDigits(place.name()), "");
         boolean phased = place.kind() == Place.Kind.COMPOUND && !base.equals(ChineseNumbers.toDigits(place.name()));
         if (phased && base.length() >= SHORTEST_BASE) {

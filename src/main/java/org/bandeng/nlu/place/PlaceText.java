@@ -115,8 +115,9 @@ final class PlaceText {
     }
 
     private static String numeralsToDigits(String words) {
-        String text = NEIGHBOURING_NUMBERS.matcher(words).replaceAll(each -> each.group()
-                .replaceAll(".(?=.)", "$0、"));
+        String text = NEIGHBOURING_NUMBERS
+                .matcher(words)
+                .replaceAll(each -> each.group().replaceAll(".(?=.)", "$0、"));
         text = LISTED_NUMERAL.matcher(text).replaceAll(each -> ChineseNumbers.digits(each.group()));
         text = HUNDREDS.matcher(text).replaceAll(each -> ChineseNumbers.digits(each.group()));
         text = BESIDE_DASH.matcher(text).replaceAll(each -> ChineseNumbers.digits(each.group()));

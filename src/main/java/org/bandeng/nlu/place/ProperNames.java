@@ -93,10 +93,14 @@ final class ProperNames {
             }
         }
         if (AFTER_NAME.occursIn(text)) {
-            AFTER_NAME.matcher(text).results().mapToInt(MatchResult::start).forEach(to -> all.stream()
-                    .filter(name -> endsAt(text, to, name.text))
-                    .findFirst()
-                    .ifPresent(name -> spans.add(new Span(to - name.text.length(), to))));
+            AFTER_NAME
+                    .matcher(text)
+                    .results()
+                    .mapToInt(MatchResult::start)
+                    .forEach(to -> all.stream()
+                            .filter(name -> endsAt(text, to, name.text))
+                            .findFirst()
+                            .ifPresent(name -> spans.add(new Span(to - name.text.length(), to))));
         }
         spans.sort(Comparator.comparingInt(Span::from).thenComparingInt(span -> -span.to));
         return spans;

@@ -74,8 +74,10 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
         /** Returns a copy with the answer's placeholders filled. A line is left out if one of its values is unknown. */
         public Entry filled(UnaryOperator<String> values) {
             String known = Stream.of(answer.split("\n", -1))
-                    .filter(line -> PLACEHOLDER.matcher(line).results().noneMatch(blank -> values.apply(blank.group(1))
-                            .isEmpty()))
+                    .filter(line -> PLACEHOLDER
+                            .matcher(line)
+                            .results()
+                            .noneMatch(blank -> values.apply(blank.group(1)).isEmpty()))
                     .collect(Collectors.joining("\n"));
             String whole = PLACEHOLDER
                     .matcher(known)
@@ -94,8 +96,9 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
     /** Returns packaged questions, answered or not, as training examples. */
     public List<String> all() {
         return Stream.concat(
-                        entries.stream().filter(entry -> !entry.own()).flatMap(entry -> entry.questions().stream()
-                                .limit(TRAINING_WORDINGS)),
+                        entries.stream()
+                                .filter(entry -> !entry.own())
+                                .flatMap(entry -> entry.questions().stream().limit(TRAINING_WORDINGS)),
                         unanswered.stream())
                 .toList();
     }

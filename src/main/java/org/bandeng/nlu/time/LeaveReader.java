@@ -82,8 +82,10 @@ public final class LeaveReader {
         if (isBareDate()) {
             return days().findFirst().flatMap(this::coming).map(DayResolver.Days::from);
         }
-        return statedReturn().or(this::afterLastDay).or(this::afterLength).or(() -> firstDays()
-                .map(DayResolver.Days::to));
+        return statedReturn()
+                .or(this::afterLastDay)
+                .or(this::afterLength)
+                .or(() -> firstDays().map(DayResolver.Days::to));
     }
 
     /** In 请假 1月4日, and as an answer, a day by itself is that of the return. */

@@ -63,14 +63,13 @@ public record VisitTimeChange(LocalDateTime now, LocalDateTime standing) {
 
     private static Duration amountOf(Matcher shift) {
         String count = shift.group("count") == null ? "0" : shift.group("count").replace('俩', '两');
-        Duration unit =
-                switch (shift.group("unit")) {
-                    case "分钟" -> Duration.ofMinutes(1);
-                    case "刻钟" -> Duration.ofMinutes(15);
-                    case "天" -> Duration.ofDays(1);
-                    case "周", "礼拜", "星期" -> Duration.ofDays(7);
-                    default -> Duration.ofHours(1);
-                };
+        Duration unit = switch (shift.group("unit")) {
+            case "分钟" -> Duration.ofMinutes(1);
+            case "刻钟" -> Duration.ofMinutes(15);
+            case "天" -> Duration.ofDays(1);
+            case "周", "礼拜", "星期" -> Duration.ofDays(7);
+            default -> Duration.ofHours(1);
+        };
         Duration amount = unit.multipliedBy(Long.parseLong(ChineseNumbers.digits(count)))
                 .plus(shift.group("half") == null ? Duration.ZERO : unit.dividedBy(2));
         return shift.group("earlier") == null ? amount : amount.negated();

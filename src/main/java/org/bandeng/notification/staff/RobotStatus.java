@@ -39,7 +39,8 @@ public class RobotStatus {
 
     @DueJob
     Mono<Void> save() {
-        return Mono.fromSupplier(unsaved::get).flatMap(result -> settings.save(Map.of(SETTING, result))
-                .doOnSuccess(saved -> unsaved.compareAndSet(result, null)));
+        return Mono.fromSupplier(unsaved::get)
+                .flatMap(result -> settings.save(Map.of(SETTING, result))
+                        .doOnSuccess(saved -> unsaved.compareAndSet(result, null)));
     }
 }

@@ -47,8 +47,9 @@ public class LastBackup {
         this.settings = settings;
         this.clock = clock;
         this.madeAt = read(mark);
-        Gauge.builder("bandeng.backup.age", () -> age().map(age -> (double) age.toSeconds())
-                        .orElse(Double.NaN))
+        Gauge.builder(
+                        "bandeng.backup.age",
+                        () -> age().map(age -> (double) age.toSeconds()).orElse(Double.NaN))
                 .description("Time since the last backup that succeeded; NaN if there was none")
                 .baseUnit("seconds")
                 .register(meters);

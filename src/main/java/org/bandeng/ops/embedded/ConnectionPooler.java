@@ -26,14 +26,13 @@ public final class ConnectionPooler {
     public static Optional<CannotStartException> explain(Throwable failure) {
         Throwable root = NestedExceptionUtils.getMostSpecificCause(failure);
         String reason = String.valueOf(root.getMessage());
-        boolean typical =
-                switch (sqlState(root)) {
-                    // A prepared statement exists twice or not at all, so the session was swapped.
-                    case "42P05", "26000" -> true;
-                    // PgBouncer has one state for all its errors, even for those that pass.
-                    case "08P01" -> reason.contains("unsupported startup parameter") || reason.contains("pooling mode");
-                    default -> false;
-                };
+        boolean typical = switch (sqlState(root)) {
+            // A prepared statement exists twice or not at all, so the session was swapped.
+            case "42P05", "26000" -> true;
+            // PgBouncer has one state for all its errors, even for those that pass.
+            case "08P01" -> reason.contains("unsupported startup parameter") || reason.contains("pooling mode");
+            default -> false;
+        };
         BilingualText problem = new BilingualText(
                 "PostgreSQL seems to be behind a connection pooler such as PgBouncer, which is not supported: %s.",
                 "数据库连接似乎经过了 PgBouncer 之类的连接池代理，板凳不支持这种部署：%s。");

@@ -183,9 +183,12 @@ final class EmbeddedRedis implements AutoCloseable {
                 .flatMap(folder -> Stream.of("redis-server", "valkey-server").map(Path.of(folder)::resolve))
                 .filter(Files::isExecutable)
                 .toList();
-        return programs.stream().filter(EmbeddedRedis::readsFolder).findFirst().or(() -> programs.stream()
-                .filter(program -> InstalledProgram.majorVersion(program, VERSION_6_2) > 0)
-                .findFirst());
+        return programs.stream()
+                .filter(EmbeddedRedis::readsFolder)
+                .findFirst()
+                .or(() -> programs.stream()
+                        .filter(program -> InstalledProgram.majorVersion(program, VERSION_6_2) > 0)
+                        .findFirst());
     }
 
     private static boolean readsFolder(Path program) {

@@ -41,8 +41,8 @@ final class FormerSettings {
     static void apply(ConfigurableEnvironment environment) {
         Binder binder = Binder.get(environment);
         Map<String, Object> values = new HashMap<>();
-        PRESENT_NAMES.forEach(
-                (former, present) -> binder.bind(former, String.class).ifBound(value -> {
+        PRESENT_NAMES.forEach((former, present) -> binder.bind(former, String.class)
+                .ifBound(value -> {
                     if (present.equals(UNUSED)) {
                         log.warn("The setting \"{}\" is no longer needed; you can remove it.", former);
                     } else if (!binder.bind(present, String.class).orElse("").isEmpty()) {

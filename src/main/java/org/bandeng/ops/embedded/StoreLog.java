@@ -27,8 +27,8 @@ record StoreLog(Path file, long offset) {
             return lines.isEmpty()
                     ? new BilingualText("It logged nothing; the disk may be full.", "它没有写下日志，可能是磁盘已满。")
                     : new BilingualText("Its log says: \"%s\".", "它的日志写道：“%s”。")
-                            .formatted(
-                                    String.join(" | ", lines.subList(Math.max(0, lines.size() - count), lines.size())));
+                            .formatted(String.join(
+                                    " | ", lines.subList(Math.max(0, lines.size() - count), lines.size())));
         }
     }
 }

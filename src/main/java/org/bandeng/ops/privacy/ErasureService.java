@@ -32,7 +32,9 @@ public class ErasureService {
                 .filter(resident -> !resident.isErased() && !resident.openId().isOffice())
                 .switchIfEmpty(ValidationException.error("erase-nobody"))
                 .flatMap(resident -> conversations.withoutMessage(
-                        resident, "erase-" + id.value(), (locked, state) -> requireNoEmergency(locked.id())
+                        resident,
+                        "erase-" + id.value(),
+                        (locked, state) -> requireNoEmergency(locked.id())
                                 .then(requireNoColleague(locked.id()))
                                 .then(job.erase(locked.id()))
                                 .thenReturn(StoredConversation.EMPTY)))

@@ -42,12 +42,17 @@ class Redactions {
         return tickets.relatedTo(resident)
                 .collectList()
                 .filter(related -> !related.isEmpty())
-                .flatMapMany(related -> staff.all().collectList().flatMapMany(colleagues -> Mono.zip(
-                                contacts.contact(resident), spared(colleagues))
-                        .flatMapMany(known -> Flux.concat(
-                                everywhere(
-                                        resident, known.getT1(), known.getT2(), related, conversationsOf(colleagues)),
-                                onOwnTickets(resident, known.getT1(), known.getT2(), related)))))
+                .flatMapMany(related -> staff.all()
+                        .collectList()
+                        .flatMapMany(colleagues -> Mono.zip(contacts.contact(resident), spared(colleagues))
+                                .flatMapMany(known -> Flux.concat(
+                                        everywhere(
+                                                resident,
+                                                known.getT1(),
+                                                known.getT2(),
+                                                related,
+                                                conversationsOf(colleagues)),
+                                        onOwnTickets(resident, known.getT1(), known.getT2(), related)))))
                 // All are read before the first is applied.
                 .collectList()
                 .flatMapIterable(all -> all);

@@ -40,10 +40,14 @@ class AnnouncementList implements ChatFeature {
     public List<ChatCommand> commands() {
         return List.of(
                 ChatCommand.of(OutageCommands.LIST, (arguments, context) -> list(context), ChatCommand.Flag.SPOKEN),
-                ChatCommand.learned("announcement-list", (arguments, context) -> list(context)
-                        .switchIfEmpty(Mono.defer(() -> outagesAtHome(context)))
-                        .defaultIfEmpty(Notice.of(
-                                context.home() == null ? "announcement-none-without-home" : "announcement-none"))));
+                ChatCommand.learned(
+                        "announcement-list",
+                        (arguments, context) -> list(context)
+                                .switchIfEmpty(Mono.defer(() -> outagesAtHome(context)))
+                                .defaultIfEmpty(Notice.of(
+                                        context.home() == null
+                                                ? "announcement-none-without-home"
+                                                : "announcement-none"))));
     }
 
     /** Returns empty if there is no announcement. */

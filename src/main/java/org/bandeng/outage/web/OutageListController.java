@@ -52,8 +52,9 @@ class OutageListController {
     Mono<String> list(Form form, @RequestParam MultiValueMap<String, String> query, Model model) {
         Form filled = withFields(form, query);
         return places.directory().map(directory -> {
-            model.addAttribute("outages", outages.latest().filter(outage -> outage.terms()
-                            .isSeenFrom(form.scope(), directory)))
+            model.addAttribute(
+                            "outages",
+                            outages.latest().filter(outage -> outage.terms().isSeenFrom(form.scope(), directory)))
                     .addAttribute("outageForm", new OutageForm(filled, directory, times, null))
                     .addAttribute("utilities", List.of(Utility.values()))
                     .addAttribute("notices", notices)

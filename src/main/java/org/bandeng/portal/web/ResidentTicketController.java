@@ -97,10 +97,11 @@ class ResidentTicketController {
 
     /** A follower gets no link, because a ticket's page shows its reporter's words and pictures. */
     private Flux<TicketViews.Line> lines(ResidentId resident) {
-        return places.directory().flatMapMany(directory -> tickets.reportedOrFollowedBy(resident, MAX_TICKETS)
-                .map(ticket -> sheets.line(
-                        ticket.asSeenBy(resident, directory),
-                        ticket.resident().equals(resident) ? links.token(ticket) : "")));
+        return places.directory()
+                .flatMapMany(directory -> tickets.reportedOrFollowedBy(resident, MAX_TICKETS)
+                        .map(ticket -> sheets.line(
+                                ticket.asSeenBy(resident, directory),
+                                ticket.resident().equals(resident) ? links.token(ticket) : "")));
     }
 
     @GetMapping("/r/t/{token}")
@@ -172,11 +173,12 @@ class ResidentTicketController {
             @RequestPart(name = "picture", required = false) @Nullable FilePart picture) {
         String words = WebComments.normalize(text);
         return findLinkedTicket(token)
-                .flatMap(ticket -> pictures.store(ticket.resident(), picture).flatMap(kept -> webReports
-                        .openIfEmergency(ticket, words, kept.id())
-                        .map(emergency -> redirectToTicket(links.token(emergency), "danger"))
-                        .switchIfEmpty(
-                                Mono.defer(() -> add(ticket, words, kept).map(said -> redirectToTicket(token, said))))))
+                .flatMap(ticket -> pictures.store(ticket.resident(), picture)
+                        .flatMap(kept -> webReports
+                                .openIfEmergency(ticket, words, kept.id())
+                                .map(emergency -> redirectToTicket(links.token(emergency), "danger"))
+                                .switchIfEmpty(Mono.defer(
+                                        () -> add(ticket, words, kept).map(said -> redirectToTicket(token, said))))))
                 .switchIfEmpty(Mono.fromSupplier(() -> redirectToTicket(token, "")));
     }
 
@@ -253,9 +255,10 @@ class ResidentTicketController {
      * resident was erased.
      */
     private Mono<Ticket> findLinkedTicket(String token) {
-        return Mono.justOrEmpty(links.ticketOf(token)).flatMap(linked -> tickets.byNumber(linked.ticket())
-                .filter(ticket -> ticket.resident().equals(linked.resident()))
-                .filterWhen(ticket -> residents.find(ticket.resident()).map(resident -> !resident.isErased())));
+        return Mono.justOrEmpty(links.ticketOf(token))
+                .flatMap(linked -> tickets.byNumber(linked.ticket())
+                        .filter(ticket -> ticket.resident().equals(linked.resident()))
+                        .filterWhen(ticket -> residents.find(ticket.resident()).map(resident -> !resident.isErased())));
     }
 
     private static String redirectToTicket(String token, String said) {

@@ -63,14 +63,15 @@ class OpenTicketExportController {
 
     private Flux<List<List<Object>>> rows(
             TicketVisibility visibility, Function<Ticket, String> groupOf, Map<StaffId, String> names) {
-        return idsByGroup(visibility, groupOf).flatMapIterable(Map::entrySet).concatMap(group -> lists.inBatches(
-                        group.getValue().build().toArray(), visibility)
-                // Masking is too slow for the event loop.
-                .publishOn(Schedulers.boundedElastic(), 1)
-                .map(batch -> batch.stream()
-                        .filter(ticket -> ticket.status().isOpen())
-                        .map(ticket -> row(visibility.mask(ticket), group.getKey(), names))
-                        .toList()));
+        return idsByGroup(visibility, groupOf)
+                .flatMapIterable(Map::entrySet)
+                .concatMap(group -> lists.inBatches(group.getValue().build().toArray(), visibility)
+                        // Masking is too slow for the event loop.
+                        .publishOn(Schedulers.boundedElastic(), 1)
+                        .map(batch -> batch.stream()
+                                .filter(ticket -> ticket.status().isOpen())
+                                .map(ticket -> row(visibility.mask(ticket), group.getKey(), names))
+                                .toList()));
     }
 
     /** Returns the ids of each group by deadline. The tickets without a group come last. */

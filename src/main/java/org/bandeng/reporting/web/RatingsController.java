@@ -113,24 +113,28 @@ class RatingsController {
             FigureForm form, TicketVisibility visibility, Map<StaffId, String> names, Locale locale, Model model) {
         FigureQuery query = form.query(times.today());
         Figure figure = form.ratingFigure();
-        return figures.select(visibility.scope(), query).flatMap(selection -> statistics
-                .idsOf(selection, Set.of(figure))
-                .map(ids -> model.addAttribute("days", query.days())
-                        .addAttribute(
-                                "mark",
-                                query.only()
-                                        .getOrDefault(Dimension.MARK, List.of(figure.code()))
-                                        .get(0))
-                        .addAttribute("narrowedTo", Narrowing.of(selection, names))
-                        .addAttribute("summary", pages.ratings(visibility.scope(), query.withAnyMark(), locale))
-                        .addAttribute("paging", new Paging(query.parameters(Set.of(figure)), form.page(), ids.length))
-                        .addAttribute(
-                                "rows",
-                                rows.of(
-                                        Arrays.stream(form.shownOf(ids)).boxed().toList(),
-                                        selection,
-                                        visibility,
-                                        locale))));
+        return figures.select(visibility.scope(), query)
+                .flatMap(selection -> statistics
+                        .idsOf(selection, Set.of(figure))
+                        .map(ids -> model.addAttribute("days", query.days())
+                                .addAttribute(
+                                        "mark",
+                                        query.only()
+                                                .getOrDefault(Dimension.MARK, List.of(figure.code()))
+                                                .get(0))
+                                .addAttribute("narrowedTo", Narrowing.of(selection, names))
+                                .addAttribute("summary", pages.ratings(visibility.scope(), query.withAnyMark(), locale))
+                                .addAttribute(
+                                        "paging", new Paging(query.parameters(Set.of(figure)), form.page(), ids.length))
+                                .addAttribute(
+                                        "rows",
+                                        rows.of(
+                                                Arrays.stream(form.shownOf(ids))
+                                                        .boxed()
+                                                        .toList(),
+                                                selection,
+                                                visibility,
+                                                locale))));
     }
 
     @GetMapping("/inbox/figures/ratings.{format:csv|xlsx}")
@@ -143,8 +147,8 @@ class RatingsController {
         FigureQuery query = form.query(times.today());
         Set<Figure> figure = Set.of(form.ratingFigure());
         Flux<List<List<Object>>> batches = access.visibilityOf(user)
-                .flatMapMany(
-                        visibility -> figures.select(visibility.scope(), query).flatMapMany(selection -> statistics
+                .flatMapMany(visibility -> figures.select(visibility.scope(), query)
+                        .flatMapMany(selection -> statistics
                                 .idsOf(selection, figure)
                                 .flatMapMany(ids ->
                                         Flux.fromStream(Arrays.stream(ids).boxed()))

@@ -88,21 +88,24 @@ class StatisticsController {
     private Mono<?> list(FigureForm form, TicketVisibility visibility, Model model) {
         FigureQuery query = form.query(times.today());
         Set<Figure> counted = form.ticketFigures();
-        return figures.select(visibility.scope(), query).flatMap(selection -> statistics
-                .idsOf(selection, counted)
-                .zipWith(staff.names())
-                .map(found -> model.addAttribute("days", query.days())
-                        .addAttribute("counted", counted)
-                        .addAttribute(
-                                "missed",
-                                counted.contains(Figure.MISSED)
-                                        ? statistics.missedAt(selection, form.shownOf(found.getT1()))
-                                        : Mono.empty())
-                        .addAttribute("narrowedTo", Narrowing.of(selection, found.getT2()))
-                        .addAttribute(
-                                "paging", new Paging(query.parameters(counted), form.page(), found.getT1().length))
-                        .addAttribute(
-                                "rows", rows(form.shownOf(found.getT1()), selection, visibility, found.getT2()))));
+        return figures.select(visibility.scope(), query)
+                .flatMap(selection -> statistics
+                        .idsOf(selection, counted)
+                        .zipWith(staff.names())
+                        .map(found -> model.addAttribute("days", query.days())
+                                .addAttribute("counted", counted)
+                                .addAttribute(
+                                        "missed",
+                                        counted.contains(Figure.MISSED)
+                                                ? statistics.missedAt(selection, form.shownOf(found.getT1()))
+                                                : Mono.empty())
+                                .addAttribute("narrowedTo", Narrowing.of(selection, found.getT2()))
+                                .addAttribute(
+                                        "paging",
+                                        new Paging(query.parameters(counted), form.page(), found.getT1().length))
+                                .addAttribute(
+                                        "rows",
+                                        rows(form.shownOf(found.getT1()), selection, visibility, found.getT2()))));
     }
 
     private Mono<List<Row>> rows(

@@ -163,11 +163,12 @@ class TicketExportController {
                                 .filter(each -> !hidden.contains(each))
                                 .toList(),
                         visibility))
-                .flatMap(reporters -> surveys.ratingsOf(batch).flatMap(ratings -> lists.details(batch)
-                        .collectMap(TicketQueries.Details::id)
-                        .zipWith(
-                                tickets.discardedAmong(batch),
-                                (details, discarded) -> new Related(reporters, ratings, details, discarded))));
+                .flatMap(reporters -> surveys.ratingsOf(batch)
+                        .flatMap(ratings -> lists.details(batch)
+                                .collectMap(TicketQueries.Details::id)
+                                .zipWith(
+                                        tickets.discardedAmong(batch),
+                                        (details, discarded) -> new Related(reporters, ratings, details, discarded))));
     }
 
     private Mono<Map<ResidentId, String>> namesOf(List<ResidentId> residents, TicketVisibility visibility) {

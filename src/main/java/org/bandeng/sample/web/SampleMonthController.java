@@ -34,8 +34,9 @@ class SampleMonthController {
     /** Answers with the percentage, or with no content once the load has ended. */
     @GetMapping("/progress")
     ResponseEntity<Integer> progress() {
-        return sample.progress().map(ResponseEntity::ok).orElseGet(() -> ResponseEntity.noContent()
-                .build());
+        return sample.progress()
+                .map(ResponseEntity::ok)
+                .orElseGet(() -> ResponseEntity.noContent().build());
     }
 
     @PostMapping

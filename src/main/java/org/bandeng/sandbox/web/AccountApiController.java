@@ -59,9 +59,11 @@ class AccountApiController {
 
     @GetMapping("/cgi-bin/menu/get")
     Mono<Map<String, Object>> menu(@RequestParam(name = "access_token", defaultValue = "") String token) {
-        return platform.call(token, () -> account.menu()
-                .map(menu -> Map.<String, Object>of("menu", menu))
-                .orElseGet(() -> SimulatedPlatform.response(46003)));
+        return platform.call(
+                token,
+                () -> account.menu()
+                        .map(menu -> Map.<String, Object>of("menu", menu))
+                        .orElseGet(() -> SimulatedPlatform.response(46003)));
     }
 
     @PostMapping("/cgi-bin/qrcode/create")
@@ -88,8 +90,10 @@ class AccountApiController {
             @RequestParam(name = "access_token", defaultValue = "") String token,
             @RequestPart("media") FilePart media) {
         return Uploads.read(media, MAX_BYTES)
-                .flatMap(bytes -> platform.callAsync(token, () -> pictures.store(bytes)
-                        .map(mediaId -> Map.<String, Object>of("type", "image", "media_id", mediaId))));
+                .flatMap(bytes -> platform.callAsync(
+                        token,
+                        () -> pictures.store(bytes)
+                                .map(mediaId -> Map.<String, Object>of("type", "image", "media_id", mediaId))));
     }
 
     @GetMapping("/cgi-bin/media/get")

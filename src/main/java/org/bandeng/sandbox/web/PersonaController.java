@@ -51,20 +51,17 @@ class PersonaController {
         boolean english = language.equals(Locale.ENGLISH);
         Flux<Sentence> first = Flux.fromIterable(english ? Sentence.ENGLISH : List.of());
         Flux<Sentence> last = english ? Flux.just(Sentence.PERSON) : Flux.empty();
-        Flux<Sentence> sentences =
-                switch (Persona.of(cookie)) {
-                    case RESIDENT ->
-                        first.concatWith(Flux.fromIterable(Sentence.OF_RESIDENT))
-                                .concatWith(last);
-                    case NEIGHBOUR ->
-                        first.concatWith(Flux.fromIterable(Sentence.OF_NEIGHBOUR))
-                                .concatWith(last);
-                    case REPAIRER ->
-                        Mono.justOrEmpty(phones.find(cookie))
-                                .flatMap(repairer::newestJob)
-                                .flatMapIterable(job -> Sentence.ofRepairer(job, english))
-                                .defaultIfEmpty(Sentence.MY_JOBS);
-                };
+        Flux<Sentence> sentences = switch (Persona.of(cookie)) {
+            case RESIDENT ->
+                first.concatWith(Flux.fromIterable(Sentence.OF_RESIDENT)).concatWith(last);
+            case NEIGHBOUR ->
+                first.concatWith(Flux.fromIterable(Sentence.OF_NEIGHBOUR)).concatWith(last);
+            case REPAIRER ->
+                Mono.justOrEmpty(phones.find(cookie))
+                        .flatMap(repairer::newestJob)
+                        .flatMapIterable(job -> Sentence.ofRepairer(job, english))
+                        .defaultIfEmpty(Sentence.MY_JOBS);
+        };
         model.addAttribute("sentences", sentences.collectList());
         return "simulator :: sentences";
     }

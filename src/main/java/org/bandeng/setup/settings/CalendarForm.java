@@ -87,10 +87,13 @@ class CalendarForm extends SettingsForm {
         }
         Map<Integer, Map<String, List<String>>> years = new TreeMap<>();
         for (Table table : tables.subList(1, 3)) {
-            table.rows().stream().flatMap(this::days).sorted().distinct().forEach(day -> years.computeIfAbsent(
-                            day.getYear(), year -> new TreeMap<>())
-                    .computeIfAbsent(table.name(), kind -> new ArrayList<>())
-                    .add(day.toString().substring("2026-".length())));
+            table.rows().stream()
+                    .flatMap(this::days)
+                    .sorted()
+                    .distinct()
+                    .forEach(day -> years.computeIfAbsent(day.getYear(), year -> new TreeMap<>())
+                            .computeIfAbsent(table.name(), kind -> new ArrayList<>())
+                            .add(day.toString().substring("2026-".length())));
         }
         return Map.of("hours", week, "years", years);
     }

@@ -167,8 +167,11 @@ class RoutingForm extends SettingsForm {
                 table.columns(),
                 table.rows().stream()
                         .map(row -> row.entrySet().stream()
-                                .collect(Collectors.toMap(Map.Entry::getKey, cell -> span.matcher(cell.getValue())
-                                        .replaceFirst(found -> found.group(1) + to.get(from.indexOf(found.group(2)))))))
+                                .collect(Collectors.toMap(
+                                        Map.Entry::getKey,
+                                        cell -> span.matcher(cell.getValue())
+                                                .replaceFirst(found ->
+                                                        found.group(1) + to.get(from.indexOf(found.group(2)))))))
                         .toList(),
                 table.blankRows(),
                 table.key());

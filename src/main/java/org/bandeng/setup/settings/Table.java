@@ -69,10 +69,12 @@ public record Table(String name, List<Column> columns, List<Map<String, String>>
         List<Map<String, String>> sent = new ArrayList<>();
         for (int i = 0; fields.containsKey(name + "." + i); i++) {
             String row = name + "." + i + ".";
-            Map<String, String> cells = columns.stream().collect(Collectors.toMap(Column::name, column -> Markup.strip(
-                            String.join("\n", fields.getOrDefault(row + column.name, List.of())))
-                    .replaceAll("[\\p{Cntrl}&&[^\\n]]", "")
-                    .strip()));
+            Map<String, String> cells = columns.stream()
+                    .collect(Collectors.toMap(
+                            Column::name,
+                            column -> Markup.strip(String.join("\n", fields.getOrDefault(row + column.name, List.of())))
+                                    .replaceAll("[\\p{Cntrl}&&[^\\n]]", "")
+                                    .strip()));
             if (blankRows == 0
                     || !fields.containsKey(row + "delete")
                             && !String.join("", cells.values()).isEmpty()) {

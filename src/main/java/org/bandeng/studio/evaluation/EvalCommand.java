@@ -201,8 +201,10 @@ public final class EvalCommand implements Callable<Integer> {
             for (int i = 0; i < rows.size(); i++) {
                 read.put(rows.get(i), reading.analyses().get(i));
             }
-            report.put("times", DetailScores.times(rows, row -> Optional.ofNullable(read.get(row))
-                    .map(Analysis::time)));
+            report.put(
+                    "times",
+                    DetailScores.times(
+                            rows, row -> Optional.ofNullable(read.get(row)).map(Analysis::time)));
         }
         if (rows.stream().anyMatch(row -> row.containsKey(MARKED))) {
             report.put("personalData", DetailScores.personalData(rows));

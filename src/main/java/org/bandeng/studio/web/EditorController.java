@@ -113,11 +113,13 @@ class EditorController {
     Mono<String> replay(@PathVariable String file, @ModelAttribute Draft draft, Model model) {
         return history.turnsSince(clock.instant().minus(DialogController.HISTORY_PERIOD), REPLAYED_RESIDENTS)
                 .collectList()
-                .flatMap(turns -> places.directory().flatMap(directory -> publisher
-                        .checkDraft(file, draft.text)
-                        .doOnNext(release -> model.addAttribute(
-                                        "replayed", new Replay(dialogs.release(), release, directory).run(turns))
-                                .addAttribute("warnings", drafts.brokenStories(file, release, directory)))))
+                .flatMap(turns -> places.directory()
+                        .flatMap(directory -> publisher
+                                .checkDraft(file, draft.text)
+                                .doOnNext(release -> model.addAttribute(
+                                                "replayed",
+                                                new Replay(dialogs.release(), release, directory).run(turns))
+                                        .addAttribute("warnings", drafts.brokenStories(file, release, directory)))))
                 .thenReturn(REPORT);
     }
 

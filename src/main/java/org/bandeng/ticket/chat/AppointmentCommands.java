@@ -55,17 +55,23 @@ class AppointmentCommands implements ChatFeature {
     }
 
     private ChatCommand command(String name, Function<Target, Mono<AppointmentService.Result>> step) {
-        return new ChatCommand(name, text -> numberAfterPhrase(name, text), Set.of(), (arguments, context) -> targets(
-                        name, arguments, context.sender())
-                .collectList()
-                .flatMap(found -> found.size() > 1
-                        ? Mono.just(
-                                replies.which(found.stream().map(Target::ticket).toList()))
-                        : Flux.fromIterable(found).next().flatMap(to -> step.apply(to)
-                                .flatMap(result -> replies.after(result, to.actor))))
-                // Without a number, words that fit no visit may mean something else, such as withdrawing the ticket.
-                .switchIfEmpty(Mono.just(Notice.of("appointment-outdated"))
-                        .filter(reply -> arguments.number() > 0 || arguments.option() > 0)));
+        return new ChatCommand(
+                name,
+                text -> numberAfterPhrase(name, text),
+                Set.of(),
+                (arguments, context) -> targets(name, arguments, context.sender())
+                        .collectList()
+                        .flatMap(found -> found.size() > 1
+                                ? Mono.just(replies.which(
+                                        found.stream().map(Target::ticket).toList()))
+                                : Flux.fromIterable(found)
+                                        .next()
+                                        .flatMap(to ->
+                                                step.apply(to).flatMap(result -> replies.after(result, to.actor))))
+                        // Without a number, words that fit no visit may mean something else, such as withdrawing the
+                        // ticket.
+                        .switchIfEmpty(Mono.just(Notice.of("appointment-outdated"))
+                                .filter(reply -> arguments.number() > 0 || arguments.option() > 0)));
     }
 
     private Optional<String> numberAfterPhrase(String name, String text) {

@@ -190,8 +190,9 @@ class KnownTickets implements TicketSource, ArrivalSource {
         boolean merged = row.stored.ticket().status() == TicketStatus.MERGED
                 && ticket.changed().compareTo(Situation.Emergency.SAME_TALK) < 0;
         return ticket.urgent() && ticket.isOwn() && (ticket.isOpen() || merged)
-                ? triages.read(row.stored.ticket()).flatMap(triage -> triages.isStaffOnly(row.stored.ticket(), triage)
-                        .map(ticket.withTriage(triage)::withStaffOnly))
+                ? triages.read(row.stored.ticket())
+                        .flatMap(triage -> triages.isStaffOnly(row.stored.ticket(), triage)
+                                .map(ticket.withTriage(triage)::withStaffOnly))
                 : Mono.just(ticket);
     }
 

@@ -29,7 +29,8 @@ class SurveyTapHandlers implements CommandHandlers {
     @Override
     public List<CommandHandler<?>> handlers() {
         return List.of(CommandHandler.of(
-                GeneralCommand.TapRating.class, (tap, context) -> Mono.justOrEmpty(TicketNumber.parse(tap.ticket()))
+                GeneralCommand.TapRating.class,
+                (tap, context) -> Mono.justOrEmpty(TicketNumber.parse(tap.ticket()))
                         .flatMap(ticket -> surveys.findRatable(context.sender(), ticket, tap.version()))
                         .flatMap(survey -> actions.execute(new DialogAction.FindTicket(tap.ticket()), context))
                         .map(ticket -> withNumber(ticket, tap.ticket()))

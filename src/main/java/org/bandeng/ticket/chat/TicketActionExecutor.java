@@ -87,8 +87,9 @@ class TicketActionExecutor implements DialogActionExecutor {
         return Map.ofEntries(
                 on(DialogAction.FindTickets.class, (all, context) -> find(context)),
                 on(DialogAction.Work.class, (work, context) -> assigneeCommands.execute(work, context)),
-                on(DialogAction.OpenTicket.class, (open, context) -> open(open, context)
-                        .map(Input.Outcome::of)),
+                on(
+                        DialogAction.OpenTicket.class,
+                        (open, context) -> open(open, context).map(Input.Outcome::of)),
                 values(DialogAction.FindTicket.class, this::findOne),
                 values(DialogAction.FindSimilar.class, this::similar),
                 values(DialogAction.Join.class, this::join),
@@ -138,9 +139,11 @@ class TicketActionExecutor implements DialogActionExecutor {
 
     private <A> Map.Entry<Class<?>, DialogActionExecutor> values(
             Class<A> type, BiFunction<A, MessageContext, Mono<Map<String, String>>> executor) {
-        return on(type, (action, context) -> executor.apply(action, context)
-                .flatMap(this::withStanding)
-                .map(Input.Outcome::of));
+        return on(
+                type,
+                (action, context) -> executor.apply(action, context)
+                        .flatMap(this::withStanding)
+                        .map(Input.Outcome::of));
     }
 
     private static <A> Map.Entry<Class<?>, DialogActionExecutor> silent(
@@ -228,13 +231,18 @@ class TicketActionExecutor implements DialogActionExecutor {
     }
 
     private Mono<Map<String, String>> retractRating(DialogAction.RetractRating action, MessageContext context) {
-        return attempt(action.ticket(), "retracted", context, ticket -> surveys.retract(
-                        context.sender(),
-                        ticket.id(),
-                        ResidentActions.versionSeen(context),
-                        action.withoutNew() ? "" : action.note())
-                .flatMap(unrated ->
-                        action.withoutNew() ? leaveUnrated(unrated, action.note(), context) : Mono.just(unrated)));
+        return attempt(
+                action.ticket(),
+                "retracted",
+                context,
+                ticket -> surveys.retract(
+                                context.sender(),
+                                ticket.id(),
+                                ResidentActions.versionSeen(context),
+                                action.withoutNew() ? "" : action.note())
+                        .flatMap(unrated -> action.withoutNew()
+                                ? leaveUnrated(unrated, action.note(), context)
+                                : Mono.just(unrated)));
     }
 
     private Mono<Ticket> leaveUnrated(Ticket ticket, String words, MessageContext context) {
@@ -245,7 +253,10 @@ class TicketActionExecutor implements DialogActionExecutor {
 
     private Mono<Map<String, String>> merge(DialogAction.Merge action, MessageContext context) {
         return attempt(
-                action.ticket(), "changed", context, ticket -> Mono.justOrEmpty(TicketNumber.parse(action.duplicate()))
+                action.ticket(),
+                "changed",
+                context,
+                ticket -> Mono.justOrEmpty(TicketNumber.parse(action.duplicate()))
                         .flatMap(duplicate -> relations.mergeByReporter(duplicate, ticket.number(), context.sender())));
     }
 
@@ -467,10 +478,12 @@ class TicketActionExecutor implements DialogActionExecutor {
             return shared.unfollow(ticket.number(), context.sender(), words)
                     .map(left -> with(scriptVariables(left, context), UNCHANGED, "unfollowed"));
         }
-        return tickets.followersOf(ticket.id()).hasElements().flatMap(followed -> ticketService
-                .change(ticket.number(), TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, words))
-                .map(changed -> scriptVariables(changed, context))
-                .map(values -> followed ? with(values, UNCHANGED, "withdrawn-for-you") : values));
+        return tickets.followersOf(ticket.id())
+                .hasElements()
+                .flatMap(followed -> ticketService
+                        .change(ticket.number(), TicketCommand.of(TicketAction.WITHDRAW, Actor.RESIDENT, words))
+                        .map(changed -> scriptVariables(changed, context))
+                        .map(values -> followed ? with(values, UNCHANGED, "withdrawn-for-you") : values));
     }
 
     private Mono<Map<String, String>> locate(DialogAction.LocateTicket locate, MessageContext context) {

@@ -85,13 +85,12 @@ public class TicketFormatter {
 
     /** Returns the status with office and deadline: 已派单，等待接单（幸福里物业服务中心，最晚今天17:30）. */
     public String statusWithDeadline(Ticket ticket, NotificationTexts texts) {
-        String until =
-                switch (ticket.status()) {
-                    case OPENED, DISPATCHED -> "until-accepted";
-                    case ACCEPTED, IN_PROGRESS -> "until-resolved";
-                    case WAITING -> "until-continued";
-                    case RESOLVED, CLOSED, WITHDRAWN, MERGED -> "";
-                };
+        String until = switch (ticket.status()) {
+            case OPENED, DISPATCHED -> "until-accepted";
+            case ACCEPTED, IN_PROGRESS -> "until-resolved";
+            case WAITING -> "until-continued";
+            case RESOLVED, CLOSED, WITHDRAWN, MERGED -> "";
+        };
         return until.isEmpty()
                 ? status(ticket, texts)
                 : status(ticket, texts)

@@ -84,8 +84,8 @@ class WorkHandlers implements CommandHandlers {
         return staff.findByResident(context.sender())
                 .flatMap(member -> replies.take(work, member, context))
                 .map(parts -> TurnResult.silent(unasked).withParts(parts))
-                .switchIfEmpty(Mono.defer(
-                        () -> run(event(work, context).flatMap(event -> withAnswers(event, work)), context)));
+                .switchIfEmpty(Mono.defer(() ->
+                        run(event(work, context).flatMap(event -> withAnswers(event, work)), context)));
     }
 
     /** The script does not ask for what the words have said. After a confirmation, it asks for no days either. */

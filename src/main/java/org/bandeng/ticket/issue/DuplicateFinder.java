@@ -101,9 +101,10 @@ class DuplicateFinder implements TicketListener {
 
     /** Clusters one batch and returns the number of tickets processed. The latest come first, because they matter most. */
     Mono<Long> clusterBatch() {
-        return places.directory().flatMap(directory -> findUnclustered()
-                .collectList()
-                .flatMap(batch -> batch.isEmpty() ? Mono.just(0L) : clusterInTransaction(batch, directory)));
+        return places.directory()
+                .flatMap(directory -> findUnclustered()
+                        .collectList()
+                        .flatMap(batch -> batch.isEmpty() ? Mono.just(0L) : clusterInTransaction(batch, directory)));
     }
 
     private Flux<UnclusteredTicket> findUnclustered() {

@@ -74,10 +74,13 @@ public class TicketSubjects {
         Map<String, Long> uses = terms.values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(term -> term, Collectors.counting()));
-        return terms.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, own -> own.getValue().stream()
-                .filter(term -> uses.getOrDefault(term, 0L) > 1)
-                .max(Comparator.comparing((String term) -> uses.getOrDefault(term, 0L))
-                        .thenComparing(Comparator.naturalOrder()))
-                .orElse("")));
+        return terms.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        own -> own.getValue().stream()
+                                .filter(term -> uses.getOrDefault(term, 0L) > 1)
+                                .max(Comparator.comparing((String term) -> uses.getOrDefault(term, 0L))
+                                        .thenComparing(Comparator.naturalOrder()))
+                                .orElse("")));
     }
 }

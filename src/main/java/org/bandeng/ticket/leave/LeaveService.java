@@ -158,12 +158,13 @@ public class LeaveService implements JobHandler {
     private Mono<Void> announce(StaffMember member, LocalDate back, StaffId by) {
         return acceptedJobsOf(member.id(), back)
                 .collectList()
-                .flatMapMany(jobs -> dispatchers(member, by).concatMap(dispatcher -> viewers.visibilityOf(dispatcher)
-                        .map(visibility -> jobs.stream()
-                                .filter(job -> visibility.covers(job.ticket))
-                                .toList())
-                        .map(seen -> about(seen.isEmpty() ? "work-away" : "work-away-jobs", back, seen))
-                        .flatMap(news -> send(dispatcher.id(), news.with("name", member.name()), back))))
+                .flatMapMany(jobs -> dispatchers(member, by)
+                        .concatMap(dispatcher -> viewers.visibilityOf(dispatcher)
+                                .map(visibility -> jobs.stream()
+                                        .filter(job -> visibility.covers(job.ticket))
+                                        .toList())
+                                .map(seen -> about(seen.isEmpty() ? "work-away" : "work-away-jobs", back, seen))
+                                .flatMap(news -> send(dispatcher.id(), news.with("name", member.name()), back))))
                 .then(tellMember(member, by, about("work-away-entered", back, List.of()), back));
     }
 

@@ -150,10 +150,11 @@ public class AppointmentNotifications implements JobHandler {
         return Mono.justOrEmpty(details.ticket.assignee())
                 .flatMap(staff::find)
                 .flatMap(member -> Mono.justOrEmpty(member.recipient())
-                        .zipWhen(to -> clashes.of(details.ticket), (to, others) -> message(
-                                        to, WORK, news, details, Map.of("list", others), false)
-                                .keepingReserve()
-                                .toStaff(member.id())))
+                        .zipWhen(
+                                to -> clashes.of(details.ticket),
+                                (to, others) -> message(to, WORK, news, details, Map.of("list", others), false)
+                                        .keepingReserve()
+                                        .toStaff(member.id())))
                 .flatMap(outbox::put)
                 .then();
     }

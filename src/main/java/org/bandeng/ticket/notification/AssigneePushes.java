@@ -153,12 +153,11 @@ class AssigneePushes {
 
     /** Returns the name of the colleague that a push is about: the one who has the ticket, or the one who acted. */
     private Mono<String> nameIn(Push push) {
-        StaffId named =
-                switch (push.notice) {
-                    case ALERTED, TAKEN -> push.ticket.assignee();
-                    case "work-resolved", "work-postponed" -> push.event.actor().staff();
-                    default -> null;
-                };
+        StaffId named = switch (push.notice) {
+            case ALERTED, TAKEN -> push.ticket.assignee();
+            case "work-resolved", "work-postponed" -> push.event.actor().staff();
+            default -> null;
+        };
         return Mono.justOrEmpty(named)
                 .flatMap(staff::find)
                 .map(StaffMember::name)

@@ -70,8 +70,9 @@ class CompanyNotifications {
     }
 
     private static boolean isManager(StaffMember member, Ticket ticket, AssignmentPolicy policy) {
-        return policy.roles().of(member.id()).stream().map(AreaRole::role).anyMatch(title -> Trade.of(title)
-                        .contains(Trade.MANAGER))
+        return policy.roles().of(member.id()).stream()
+                        .map(AreaRole::role)
+                        .anyMatch(title -> Trade.of(title).contains(Trade.MANAGER))
                 && policy.candidates(ticket).stream().anyMatch(each -> each.id().equals(member.id()));
     }
 }

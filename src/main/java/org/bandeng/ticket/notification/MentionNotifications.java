@@ -44,12 +44,14 @@ class MentionNotifications implements TicketListener {
         boolean calls =
                 event.action() == TicketAction.NOTE && event.isPrivate() && Mentions.containsMention(event.note());
         return calls
-                ? ticketViewers.viewersOf(ticket).collectList().flatMap(viewers -> Mono.justOrEmpty(
-                                event.actor().staff())
-                        .flatMap(staff::find)
-                        .map(StaffMember::name)
-                        .defaultIfEmpty("")
-                        .flatMap(author -> notifyMentioned(viewers, author, ticket, event)))
+                ? ticketViewers
+                        .viewersOf(ticket)
+                        .collectList()
+                        .flatMap(viewers -> Mono.justOrEmpty(event.actor().staff())
+                                .flatMap(staff::find)
+                                .map(StaffMember::name)
+                                .defaultIfEmpty("")
+                                .flatMap(author -> notifyMentioned(viewers, author, ticket, event)))
                 : Mono.empty();
     }
 

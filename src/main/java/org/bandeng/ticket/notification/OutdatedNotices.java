@@ -101,10 +101,10 @@ class OutdatedNotices implements TicketNoticeReview {
                 .toList();
         List<String> lines = notice.text().lines().toList();
         // The first line has the news, and may name the same hour.
-        return notice.withText(
-                Stream.concat(lines.stream().limit(1), lines.stream().skip(1).filter(line -> past.stream()
-                                .noneMatch(line::contains)))
-                        .collect(Collectors.joining("\n")));
+        return notice.withText(Stream.concat(
+                        lines.stream().limit(1),
+                        lines.stream().skip(1).filter(line -> past.stream().noneMatch(line::contains)))
+                .collect(Collectors.joining("\n")));
     }
 
     /** A colleague who has left gets nothing more about residents. */

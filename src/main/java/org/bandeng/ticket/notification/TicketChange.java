@@ -182,12 +182,11 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
             // 里面还有个孩子 must not wait until somebody has accepted the ticket.
             return when(isUnacceptedEmergency(), AssigneePushes.ADDED);
         }
-        boolean asks =
-                switch (rule().getDispatchers()) {
-                    case NEVER -> false;
-                    case IF_PRESSING -> after().countsElapsedTime() && after().allows(ACCEPT);
-                    case IF_UNASSIGNED -> true;
-                };
+        boolean asks = switch (rule().getDispatchers()) {
+            case NEVER -> false;
+            case IF_PRESSING -> after().countsElapsedTime() && after().allows(ACCEPT);
+            case IF_UNASSIGNED -> true;
+        };
         return when(asks, AssigneePushes.UNASSIGNED);
     }
 

@@ -132,8 +132,9 @@ class TicketNotifications {
         ResidentId resident = ticket.resident();
         return Flux.concat(
                         waits.find(resident).flatMap(wait -> outlasts(wait, resolution)),
-                        transcript.unanswered(resident).any(words -> dialogs.release()
-                                .soundsLikeReport(words)),
+                        transcript
+                                .unanswered(resident)
+                                .any(words -> dialogs.release().soundsLikeReport(words)),
                         transcript.hasUnreadWords(resident))
                 .collectList()
                 .filter(reasons -> !reasons.contains(true))
@@ -175,8 +176,8 @@ class TicketNotifications {
                                         : event.actor().staff())
                         .flatMap(who -> name(who, ticket))
                         .defaultIfEmpty(ticket.office()))
-                .flatMapMany(
-                        name -> weChatOf(event.actor().staff()).flatMapMany(actor -> reporters(ticket, event, notice)
+                .flatMapMany(name -> weChatOf(event.actor().staff())
+                        .flatMapMany(actor -> reporters(ticket, event, notice)
                                 .filter(resident -> chosen.test(resident) && !resident.equals(actor.orElse(null)))
                                 .flatMap(residents::find)
                                 .filter(resident -> !resident.isErased() && shouldNotify(resident, notice))

@@ -37,8 +37,10 @@ public class TicketViewers {
         return Flux.concat(
                 staff.withAccounts()
                         .filterWhen(member -> visibilityOf(member).map(visibility -> visibility.covers(ticket))),
-                tickets.allAssigneesOf(ticket).flatMapMany(given -> staff.findActive()
-                        .filter(member -> member.role() == StaffMember.Role.STEWARD && given.contains(member.id()))));
+                tickets.allAssigneesOf(ticket)
+                        .flatMapMany(given -> staff.findActive()
+                                .filter(member ->
+                                        member.role() == StaffMember.Role.STEWARD && given.contains(member.id()))));
     }
 
     public Mono<TicketVisibility> visibilityOf(StaffMember member) {
@@ -47,9 +49,10 @@ public class TicketViewers {
 
     /** Returns the rule for a staff member, with their present scope and the published scripts. */
     public Mono<TicketVisibility> visibilityOf(StaffId id, StaffMember.Role role) {
-        return scopes.of(id).flatMap(scope -> places.directory()
-                .map(directory -> new TicketVisibility(
-                        id, role, scope, Confidentiality.of(dialogs.scripts()), directory::nameOf)));
+        return scopes.of(id)
+                .flatMap(scope -> places.directory()
+                        .map(directory -> new TicketVisibility(
+                                id, role, scope, Confidentiality.of(dialogs.scripts()), directory::nameOf)));
     }
 
     /**

@@ -44,8 +44,9 @@ public record VisitChange(TicketChange change) {
             case WITHDRAWN ->
                 expected().filter(any -> byStaff).map(time -> new News(CANCELLED, "appointment-dropped", time));
             case RESTORED ->
-                agreed(change.after()).map(time -> new News(AGREED, time)).or(() -> wanted().map(
-                                time -> new News(REASSIGNED, "appointment-restored", time)));
+                agreed(change.after())
+                        .map(time -> new News(AGREED, time))
+                        .or(() -> wanted().map(time -> new News(REASSIGNED, "appointment-restored", time)));
             default -> change.after().status().isOpen() && change.changesAssignee() ? lost() : Optional.empty();
         };
     }
@@ -91,14 +92,13 @@ public record VisitChange(TicketChange change) {
         if (cause == null) {
             return Optional.empty();
         }
-        Optional<Appointment> time =
-                switch (cause) {
-                    case VISIT_PROPOSED -> proposed(change.after());
-                    case VISIT_DECLINED -> proposed(change.before());
-                    case VISIT_CANCELLED ->
-                        Optional.ofNullable(change.before().appointment()).or(() -> proposed(change.before()));
-                    default -> Optional.ofNullable(change.after().appointment());
-                };
+        Optional<Appointment> time = switch (cause) {
+            case VISIT_PROPOSED -> proposed(change.after());
+            case VISIT_DECLINED -> proposed(change.before());
+            case VISIT_CANCELLED ->
+                Optional.ofNullable(change.before().appointment()).or(() -> proposed(change.before()));
+            default -> Optional.ofNullable(change.after().appointment());
+        };
         return time.map(each -> new News(noticeOf(cause), each));
     }
 

@@ -39,15 +39,16 @@ class MoveRequestCommands implements ChatFeature {
 
     /** A colleague without such a ticket says it as a resident. */
     private Mono<Notice> ask(String number, MessageContext context) {
-        return staff.findByResident(context.sender()).flatMap(member -> tickets.assignedTo(member.id())
-                .filter(ticket -> number.isEmpty()
-                        ? ticket.category().equals("parking") || hasPlate(ticket)
-                        : ticket.number().toString().equals(number))
-                .collectList()
-                .filter(meant -> !meant.isEmpty() || !number.isEmpty())
-                .flatMap(meant -> meant.size() == 1 && hasPlate(meant.get(0))
-                        ? ask(member, meant.get(0))
-                        : Mono.just(Notice.of(meant.size() == 1 ? "move-car-no-plate" : "move-car-which"))));
+        return staff.findByResident(context.sender())
+                .flatMap(member -> tickets.assignedTo(member.id())
+                        .filter(ticket -> number.isEmpty()
+                                ? ticket.category().equals("parking") || hasPlate(ticket)
+                                : ticket.number().toString().equals(number))
+                        .collectList()
+                        .filter(meant -> !meant.isEmpty() || !number.isEmpty())
+                        .flatMap(meant -> meant.size() == 1 && hasPlate(meant.get(0))
+                                ? ask(member, meant.get(0))
+                                : Mono.just(Notice.of(meant.size() == 1 ? "move-car-no-plate" : "move-car-which"))));
     }
 
     private static boolean hasPlate(Ticket ticket) {

@@ -257,9 +257,10 @@ public record AssignmentPolicy(
         AssignmentPolicy anyTime =
                 new AssignmentPolicy(deadlines, directory, roles.ignoringDuty(), communityOffice, now);
         RoutingCriteria criteria = RoutingCriteria.of(ticket);
-        return anyTime.next(ticket, asked).or(() -> rules().route(criteria)
-                .flatMap(route -> anyTime.atLevel(route.level(), criteria, asked))
-                .filter(assignment -> assignment.assignee() != null));
+        return anyTime.next(ticket, asked)
+                .or(() -> rules().route(criteria)
+                        .flatMap(route -> anyTime.atLevel(route.level(), criteria, asked))
+                        .filter(assignment -> assignment.assignee() != null));
     }
 
     /** Assigns the next higher level that has an assignee or an office with people. Returns empty if there is none. */
@@ -274,9 +275,10 @@ public record AssignmentPolicy(
 
     /** Like {@link #above(Ticket)}, but also to a street without people here. Staff who do that by hand tell the street themselves. */
     public Optional<Assignment> aboveByHand(Ticket ticket) {
-        return above(ticket).or(() -> routing()
-                .above(ticket.level())
-                .flatMap(level -> atLevel(level, RoutingCriteria.of(ticket), Set.of())));
+        return above(ticket)
+                .or(() -> routing()
+                        .above(ticket.level())
+                        .flatMap(level -> atLevel(level, RoutingCriteria.of(ticket), Set.of())));
     }
 
     /** Dispatches the ticket again at its level, preferring staff who have not declined it. */

@@ -29,9 +29,11 @@ public final class Holders {
     Assignment at(Level level, RoutingCriteria criteria, @Nullable StaffId assignee) {
         String name = nameAt(level, criteria, assignee);
         // The rules may have their own name for the estate's company.
-        Optional<Organisation> holder = organisations.named(name).or(() -> organisations
-                .companyAt(rules.place(criteria))
-                .filter(any -> level == Level.COMPOUND && !criteria.aboutCompany()));
+        Optional<Organisation> holder = organisations
+                .named(name)
+                .or(() -> organisations
+                        .companyAt(rules.place(criteria))
+                        .filter(any -> level == Level.COMPOUND && !criteria.aboutCompany()));
         return Assignment.to(level, name, holder.map(Organisation::id).orElse(null), assignee);
     }
 

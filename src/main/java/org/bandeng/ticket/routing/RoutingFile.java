@@ -332,12 +332,11 @@ public final class RoutingFile {
             return Optional.empty();
         }
         long number = Long.parseLong(span.group(1));
-        Duration duration =
-                switch (span.group(2)) {
-                    case "m" -> Duration.ofMinutes(number);
-                    case "h" -> Duration.ofHours(number);
-                    default -> Duration.ofDays(number);
-                };
+        Duration duration = switch (span.group(2)) {
+            case "m" -> Duration.ofMinutes(number);
+            case "h" -> Duration.ofHours(number);
+            default -> Duration.ofDays(number);
+        };
         Duration longest = units.contains("d") ? MAX_DURATION : MAX_WORKING_DURATION;
         return Optional.of(duration).filter(each -> !each.isZero() && each.compareTo(longest) <= 0);
     }

@@ -57,9 +57,11 @@ class TicketPlaceListener implements PlaceListener, JobHandler {
         TicketCommand note = TicketCommand.of(TicketAction.NOTE, Actor.SYSTEM, "")
                 .because(ChangeReason.PLACE_RENAMED)
                 .inPrivate();
-        return Map.of(RENAMED, id -> tickets.find(new TicketId(id))
-                .filter(ticket -> ticket.status().isOpen())
-                .flatMap(ticket -> service.change(ticket.number(), note))
-                .then());
+        return Map.of(
+                RENAMED,
+                id -> tickets.find(new TicketId(id))
+                        .filter(ticket -> ticket.status().isOpen())
+                        .flatMap(ticket -> service.change(ticket.number(), note))
+                        .then());
     }
 }

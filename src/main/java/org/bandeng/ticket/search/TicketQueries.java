@@ -76,15 +76,16 @@ public class TicketQueries {
      * @param after the cursor; null for the first page
      */
     public Mono<Page> page(TicketFilter filter, @Nullable TicketCursor after, int size) {
-        return resolve(filter).flatMap(resolved -> rows(filter, resolved, after, size + 1)
-                .collectList()
-                .map(rows -> {
-                    boolean more = rows.size() > size;
-                    List<Ticket> shown = more ? rows.subList(0, size) : rows;
-                    return new Page(
-                            matchingAfterMasking(shown, filter, resolved.text),
-                            more ? TicketCursor.after(shown.get(size - 1), filter.byDeadline()) : null);
-                }));
+        return resolve(filter)
+                .flatMap(resolved -> rows(filter, resolved, after, size + 1)
+                        .collectList()
+                        .map(rows -> {
+                            boolean more = rows.size() > size;
+                            List<Ticket> shown = more ? rows.subList(0, size) : rows;
+                            return new Page(
+                                    matchingAfterMasking(shown, filter, resolved.text),
+                                    more ? TicketCursor.after(shown.get(size - 1), filter.byDeadline()) : null);
+                        }));
     }
 
     /**

@@ -151,12 +151,14 @@ public class SurveyService implements TicketListener, ResolutionFeedback {
 
     /** Returns a row for everybody who was asked last, with the ratings that the caller has not stored yet. */
     private Flux<Answer> latestAnswers(Ticket ticket) {
-        return UnitOfWork.waiting(RATE).defaultIfEmpty(List.of()).flatMapMany(ratings -> sql.read(LATEST, ticket.id())
-                .map(stored -> ratings.stream()
-                        .filter(rating -> rating.survey == stored.id)
-                        .map(rating -> new Answer(stored.id, stored.resident, rating.score))
-                        .findAny()
-                        .orElse(stored)));
+        return UnitOfWork.waiting(RATE)
+                .defaultIfEmpty(List.of())
+                .flatMapMany(ratings -> sql.read(LATEST, ticket.id())
+                        .map(stored -> ratings.stream()
+                                .filter(rating -> rating.survey == stored.id)
+                                .map(rating -> new Answer(stored.id, stored.resident, rating.score))
+                                .findAny()
+                                .orElse(stored)));
     }
 
     /** Finds the survey that the resident saw at a version of the ticket, if it is unanswered or {@link #rateAsSeen} can correct it. */

@@ -34,10 +34,13 @@ public class VolunteerRepository implements PersonalDataStore, ParticipationSour
     public Flux<Volunteer> all(Scope scope) {
         return sql.query(Volunteer.class, """
                         select * from volunteer v
-                        order by confirmed, (select count(*) from volunteer_assignment a where a.resident_id = v.resident_id), resident_id""").collectList().flatMapMany(all -> residents
-                .followersAmong(all.stream().map(Volunteer::residentId).toList(), scope)
-                .collect(Collectors.toSet())
-                .flatMapMany(inScope -> Flux.fromIterable(all).filter(each -> inScope.contains(each.residentId()))));
+                        order by confirmed, (select count(*) from volunteer_assignment a where a.resident_id = v.resident_id), resident_id""")
+                .collectList()
+                .flatMapMany(all -> residents
+                        .followersAmong(all.stream().map(Volunteer::residentId).toList(), scope)
+                        .collect(Collectors.toSet())
+                        .flatMapMany(
+                                inScope -> Flux.fromIterable(all).filter(each -> inScope.contains(each.residentId()))));
     }
 
     public Flux<Volunteer> confirmed(Scope scope) {

@@ -49,9 +49,11 @@ public class VolunteerService implements TicketListener {
     public Mono<Void> ask(Ticket ticket, List<Volunteer> chosen, String note) {
         require(!chosen.isEmpty() && ticket.status().isOpen() && !ticket.urgent(), "volunteers", "volunteer");
         return notifications.send(
-                Flux.fromIterable(chosen).map(Volunteer::residentId).filterWhen(resident -> volunteers
-                        .assign(resident, ticket.number(), ticket.title(), ASKED, false)
-                        .hasElement()),
+                Flux.fromIterable(chosen)
+                        .map(Volunteer::residentId)
+                        .filterWhen(resident -> volunteers
+                                .assign(resident, ticket.number(), ticket.title(), ASKED, false)
+                                .hasElement()),
                 request(ticket).with("note", note));
     }
     /** Gives a ticket that needs a photo to a volunteer who has agreed before. */

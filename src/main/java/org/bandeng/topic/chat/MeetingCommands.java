@@ -110,8 +110,10 @@ class MeetingCommands implements ChatFeature {
     }
 
     private Mono<Notice> counting(String notice, Topic topic) {
-        return participants.of(topic.id(), ATTENDEE).count().map(count -> notices.notice(notice, topic)
-                .with("count", count));
+        return participants
+                .of(topic.id(), ATTENDEE)
+                .count()
+                .map(count -> notices.notice(notice, topic).with("count", count));
     }
     /** 开会 opens today's meeting. 在5号楼开板凳会，商量空花廊怎么用 opens a topic too. */
     private Mono<Notice> start(Arguments arguments, MessageContext context) {
@@ -169,9 +171,10 @@ class MeetingCommands implements ChatFeature {
     }
 
     private Mono<Notice> minutes(Arguments arguments, MessageContext context) {
-        return staff.findByResident(context.sender()).flatMap(chair -> topics.find(arguments.number())
-                .filter(topic -> chair.id().equals(topic.chairId()))
-                .flatMap(topic -> line(topic, chair, arguments.words().strip(), context)));
+        return staff.findByResident(context.sender())
+                .flatMap(chair -> topics.find(arguments.number())
+                        .filter(topic -> chair.id().equals(topic.chairId()))
+                        .flatMap(topic -> line(topic, chair, arguments.words().strip(), context)));
     }
 
     private Mono<Notice> line(Topic topic, StaffMember chair, String line, MessageContext context) {

@@ -49,29 +49,37 @@ class MeetingReplyCommands implements ChatFeature {
     @Override
     public List<ChatCommand> commands() {
         return List.of(
-                ChatCommand.learned("meeting-coming", (arguments, context) -> justInvitedTo(context)
-                        .switchIfEmpty(comingMeetings(context).next())
-                        .flatMap(topic -> accept(topic, context))
-                        .defaultIfEmpty(Notice.of("meeting-none"))),
+                ChatCommand.learned(
+                        "meeting-coming",
+                        (arguments, context) -> justInvitedTo(context)
+                                .switchIfEmpty(comingMeetings(context).next())
+                                .flatMap(topic -> accept(topic, context))
+                                .defaultIfEmpty(Notice.of("meeting-none"))),
                 // 我来 may answer anything, so it counts only right after the invitation.
-                ChatCommand.learned("meeting-yes", (arguments, context) -> justInvitedTo(context)
-                        .flatMap(topic -> accept(topic, context))),
-                ChatCommand.learned("meeting-not-coming", (arguments, context) -> invitedOrExpected(context)
-                        .flatMap(topic -> decline(topic, context))
-                        .defaultIfEmpty(Notice.of("meeting-not-expected"))),
+                ChatCommand.learned(
+                        "meeting-yes",
+                        (arguments, context) -> justInvitedTo(context).flatMap(topic -> accept(topic, context))),
+                ChatCommand.learned(
+                        "meeting-not-coming",
+                        (arguments, context) -> invitedOrExpected(context)
+                                .flatMap(topic -> decline(topic, context))
+                                .defaultIfEmpty(Notice.of("meeting-not-expected"))),
                 ChatCommand.learned("cannot-come", (arguments, context) -> cannotCome(arguments.words(), context)),
-                ChatCommand.of(ATTENDANCE, (arguments, context) -> topics.find(arguments.number())
-                        .filter(this::takesReplies)
-                        .filterWhen(topic -> notices.concerns(topic, context.resident(), context.directory()))
-                        .flatMap(topic -> switch (arguments.option()) {
-                            case 1 -> accept(topic, context);
-                            case 2 -> decline(topic, context);
-                            default ->
-                                Mono.just(notices.notice("meeting-undecided", topic)
-                                        .asking(TopicNotifications.newsOf(topic)));
-                        })),
-                ChatCommand.learned("meeting-no", (arguments, context) -> justInvitedTo(context)
-                        .flatMap(topic -> decline(topic, context))));
+                ChatCommand.of(
+                        ATTENDANCE,
+                        (arguments, context) -> topics.find(arguments.number())
+                                .filter(this::takesReplies)
+                                .filterWhen(topic -> notices.concerns(topic, context.resident(), context.directory()))
+                                .flatMap(topic -> switch (arguments.option()) {
+                                    case 1 -> accept(topic, context);
+                                    case 2 -> decline(topic, context);
+                                    default ->
+                                        Mono.just(notices.notice("meeting-undecided", topic)
+                                                .asking(TopicNotifications.newsOf(topic)));
+                                })),
+                ChatCommand.learned(
+                        "meeting-no",
+                        (arguments, context) -> justInvitedTo(context).flatMap(topic -> decline(topic, context))));
     }
 
     private Mono<Notice> accept(Topic topic, MessageContext context) {
@@ -96,8 +104,9 @@ class MeetingReplyCommands implements ChatFeature {
     }
 
     private Mono<Boolean> isExpected(Topic topic, MessageContext context) {
-        return participants.of(topic.id(), Participant.Role.EXPECTED).any(each -> context.sender()
-                .equals(each.residentId()));
+        return participants
+                .of(topic.id(), Participant.Role.EXPECTED)
+                .any(each -> context.sender().equals(each.residentId()));
     }
 
     /**
@@ -117,10 +126,11 @@ class MeetingReplyCommands implements ChatFeature {
                     .map(any ->
                             notices.notice("meeting-noted-running", topic).asking(TopicNotifications.newsOf(topic)));
         }
-        return isExpected(topic, context).filter(any -> takesReplies(topic)).flatMap(expected -> mayBeReply(
-                        topic, words, opinion, context)
-                .filter(Boolean::booleanValue)
-                .map(any -> question(expected ? "meeting-noted-expected" : "meeting-noted-ask", topic)));
+        return isExpected(topic, context)
+                .filter(any -> takesReplies(topic))
+                .flatMap(expected -> mayBeReply(topic, words, opinion, context)
+                        .filter(Boolean::booleanValue)
+                        .map(any -> question(expected ? "meeting-noted-expected" : "meeting-noted-ask", topic)));
     }
 
     private Mono<Boolean> mayBeReply(Topic topic, String words, boolean opinion, MessageContext context) {

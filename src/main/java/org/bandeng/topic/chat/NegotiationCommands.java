@@ -81,9 +81,12 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
     }
     /** Says where a closed topic stands; empty for somebody who is not in it. */
     Mono<Notice> show(Topic topic, MessageContext context) {
-        return participants.find(topic.id(), context.sender()).flatMap(participant -> service.question(topic)
-                .filter(question -> participant.role() == PARTY && !participant.confirmed())
-                .switchIfEmpty(status(topic, participant).flatMap(status -> withShareRequest(status, topic, context))));
+        return participants
+                .find(topic.id(), context.sender())
+                .flatMap(participant -> service.question(topic)
+                        .filter(question -> participant.role() == PARTY && !participant.confirmed())
+                        .switchIfEmpty(status(topic, participant)
+                                .flatMap(status -> withShareRequest(status, topic, context))));
     }
 
     private Mono<Notice> status(Topic topic, Participant participant) {
@@ -98,8 +101,9 @@ class NegotiationCommands implements ChatFeature, ConfidentialSenders {
                                             ? listening(topic)
                                             : ChatQuestion.of(TEXT, STATEMENT, topic.id())));
         }
-        return statements.withOffers("negotiation-open", topic).map(notice -> notice.with("text", participant.name())
-                .asking(listening(topic)));
+        return statements
+                .withOffers("negotiation-open", topic)
+                .map(notice -> notice.with("text", participant.name()).asking(listening(topic)));
     }
 
     /** Ends a reply with the mediator's oldest request that the sender has not answered, if there is one. */

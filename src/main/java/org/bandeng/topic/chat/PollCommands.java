@@ -145,30 +145,33 @@ class PollCommands implements ChatFeature {
         }
         List<Integer> options =
                 Stream.of(arguments.words().split(",")).map(Integer::valueOf).toList();
-        return polls.find(arguments.number()).flatMap(poll -> topics.find(poll.topicId())
-                .flatMap(topic -> service.vote(poll.id(), resident, options).flatMap(vote -> {
-                    Notice reply = notices.notice(
-                            "poll-"
-                                    + vote.outcome()
-                                            .name()
-                                            .toLowerCase(Locale.ROOT)
-                                            .replace('_', '-'),
-                            topic);
-                    return switch (vote.outcome()) {
-                        case COUNTED ->
-                            counted(
-                                    topic,
-                                    poll,
-                                    String.join("、", poll.captions(vote.options())),
-                                    resident,
-                                    arguments.comment());
-                        case ADDRESS_NEEDED, NO_SUCH_FLAT ->
-                            Mono.just(reply.with("text", resident.homeRoom())
-                                    .asking(ChatQuestion.of(TEXT, ADDRESS, poll.id())
-                                            .withContext(arguments.words() + " " + arguments.comment())));
-                        default -> Mono.just(reply);
-                    };
-                })));
+        return polls.find(arguments.number())
+                .flatMap(poll -> topics.find(poll.topicId())
+                        .flatMap(topic -> service.vote(poll.id(), resident, options)
+                                .flatMap(vote -> {
+                                    Notice reply = notices.notice(
+                                            "poll-"
+                                                    + vote.outcome()
+                                                            .name()
+                                                            .toLowerCase(Locale.ROOT)
+                                                            .replace('_', '-'),
+                                            topic);
+                                    return switch (vote.outcome()) {
+                                        case COUNTED ->
+                                            counted(
+                                                    topic,
+                                                    poll,
+                                                    String.join("、", poll.captions(vote.options())),
+                                                    resident,
+                                                    arguments.comment());
+                                        case ADDRESS_NEEDED, NO_SUCH_FLAT ->
+                                            Mono.just(reply.with("text", resident.homeRoom())
+                                                    .asking(ChatQuestion.of(TEXT, ADDRESS, poll.id())
+                                                            .withContext(
+                                                                    arguments.words() + " " + arguments.comment())));
+                                        default -> Mono.just(reply);
+                                    };
+                                })));
     }
 
     private Mono<Notice> counted(Topic topic, Poll poll, String chosen, Resident resident, String reason) {
@@ -208,11 +211,12 @@ class PollCommands implements ChatFeature {
         TopicEntry.Kind kind = open ? TopicCommands.stance(words) : TopicEntry.Kind.FEEDBACK;
         return justVotedIn(context)
                 .filter(topic -> VoteReasons.standsAlone(words))
-                .flatMap(poll -> topics.find(poll.topicId()).flatMap(topic -> topicService
-                        .comment(topic.id(), context.sender(), kind, "", words)
-                        .map(entry -> notices.notice(open ? "topic-commented" : "topic-feedback-noted", topic)
-                                .with("list", delayOf(poll))
-                                .asking(TopicCommands.after(topic, entry)))));
+                .flatMap(poll -> topics.find(poll.topicId())
+                        .flatMap(topic -> topicService
+                                .comment(topic.id(), context.sender(), kind, "", words)
+                                .map(entry -> notices.notice(open ? "topic-commented" : "topic-feedback-noted", topic)
+                                        .with("list", delayOf(poll))
+                                        .asking(TopicCommands.after(topic, entry)))));
     }
 
     private Mono<Poll> justVotedIn(MessageContext context) {

@@ -84,11 +84,13 @@ class TopicCommands implements ChatFeature {
                 ChatCommand.of("topic-rating", this::rate),
                 ChatCommand.of(NOT_MEANT, this::takeBack),
                 ChatCommand.of(PartyStatements.NOT_MEANT, this::takeBack),
-                ChatCommand.learned("who-is-responsible", (arguments, context) -> Mono.justOrEmpty(
-                                notices.forums().responsibleFor(arguments.words()))
-                        .map(found -> Notice.of("topic-responsibility")
-                                .with("text", found.subject())
-                                .with("name", found.who()))));
+                ChatCommand.learned(
+                        "who-is-responsible",
+                        (arguments, context) -> Mono.justOrEmpty(
+                                        notices.forums().responsibleFor(arguments.words()))
+                                .map(found -> Notice.of("topic-responsibility")
+                                        .with("text", found.subject())
+                                        .with("name", found.who()))));
     }
 
     /** 我提议他赔两千 is meant for the mediator, and all staff would read it as a proposal. */

@@ -173,10 +173,11 @@ class TopicRemarks {
     }
 
     private Mono<Long> passOnUnnamed(Said said) {
-        return isQuiet(said.topic).flatMap(quiet -> keep(said)
-                .delayUntil(entry -> quiet && entry != 0
-                        ? remarks.push(about(said.topic), said.words, said.context)
-                        : Mono.empty()));
+        return isQuiet(said.topic)
+                .flatMap(quiet -> keep(said)
+                        .delayUntil(entry -> quiet && entry != 0
+                                ? remarks.push(about(said.topic), said.words, said.context)
+                                : Mono.empty()));
     }
 
     /** A whole building answers at once, and WeChat allows few messages. So only the first of a run is pushed. */

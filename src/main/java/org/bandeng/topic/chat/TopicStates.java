@@ -50,19 +50,20 @@ class TopicStates {
 
     /** Returns two lines: what holds now, and what comes next. */
     Mono<String> of(Topic topic) {
-        return present(topic).flatMap(present -> poll(topic).map(poll -> Stream.of(present, meeting(topic) + poll)
-                .filter(line -> !line.isEmpty())
-                .collect(Collectors.joining("\n"))));
+        return present(topic)
+                .flatMap(present -> poll(topic)
+                        .map(poll -> Stream.of(present, meeting(topic) + poll)
+                                .filter(line -> !line.isEmpty())
+                                .collect(Collectors.joining("\n"))));
     }
 
     private Mono<String> present(Topic topic) {
-        String name =
-                switch (topic.status()) {
-                    case DECIDED -> "topic-state-decided";
-                    case DONE -> topic.decision().isEmpty() ? "topic-state-done" : "topic-state-carried-out";
-                    case DROPPED -> "topic-dropped";
-                    default -> "topic-state-open";
-                };
+        String name = switch (topic.status()) {
+            case DECIDED -> "topic-state-decided";
+            case DONE -> topic.decision().isEmpty() ? "topic-state-done" : "topic-state-carried-out";
+            case DROPPED -> "topic-dropped";
+            default -> "topic-state-open";
+        };
         return topics.actionItems(topic.id())
                 .collectList()
                 .map(items -> notifications.text(notices.notice(name, topic)
@@ -100,11 +101,13 @@ class TopicStates {
                 .next()
                 .filter(poll -> poll.closed() ? topic.decision().isEmpty() : poll.audience() != Poll.Audience.MEETING)
                 .flatMap(poll -> poll.closed()
-                        ? polls.tally(poll).map(tally -> Notice.of("topic-state-counted")
-                                .with("text", String.join("，", tally.lines())))
-                        : Mono.just(notices.question(topic, poll)).map(asked -> Notice.of("topic-state-poll")
-                                .with("due", notices.format(poll.closesAt()))
-                                .with("note", asked.facts().getOrDefault("note", ""))))
+                        ? polls.tally(poll)
+                                .map(tally ->
+                                        Notice.of("topic-state-counted").with("text", String.join("，", tally.lines())))
+                        : Mono.just(notices.question(topic, poll))
+                                .map(asked -> Notice.of("topic-state-poll")
+                                        .with("due", notices.format(poll.closesAt()))
+                                        .with("note", asked.facts().getOrDefault("note", ""))))
                 .map(notifications::text)
                 .defaultIfEmpty("");
     }

@@ -30,24 +30,26 @@ record TopicView(
         List<ActionItem> actionItems) {
 
     static Mono<TopicView> load(Topic topic, TopicRepository topics, TopicRatings ratings, PollRepository polls) {
-        return shownEntries(topic, topics, polls).flatMap(entries -> ratings.participantsWithRaters(topic)
-                .collectList()
-                .flatMap(people -> polls.ofTopic(topic.id())
-                        .concatMap(polls::tally)
+        return shownEntries(topic, topics, polls)
+                .flatMap(entries -> ratings.participantsWithRaters(topic)
                         .collectList()
-                        .zipWith(
-                                topics.actionItems(topic.id()).collectList(),
-                                (tallies, actionItems) ->
-                                        new TopicView(topic, entries, people, tallies, actionItems))));
+                        .flatMap(people -> polls.ofTopic(topic.id())
+                                .concatMap(polls::tally)
+                                .collectList()
+                                .zipWith(
+                                        topics.actionItems(topic.id()).collectList(),
+                                        (tallies, actionItems) ->
+                                                new TopicView(topic, entries, people, tallies, actionItems))));
     }
 
     /** An opinion that appears just after somebody has voted would show their vote, so it waits until the secret poll closes. */
     private static Mono<List<TopicEntry>> shownEntries(Topic topic, TopicRepository topics, PollRepository polls) {
-        return polls.secretVotersOf(topic.id()).flatMap(voted -> topics.entries(topic.id())
-                .filter(entry -> !entry.isOpinion()
-                        || entry.residentId() == null
-                        || entry.at().isBefore(voted.getOrDefault(entry.residentId(), Instant.MAX)))
-                .collectList());
+        return polls.secretVotersOf(topic.id())
+                .flatMap(voted -> topics.entries(topic.id())
+                        .filter(entry -> !entry.isOpinion()
+                                || entry.residentId() == null
+                                || entry.at().isBefore(voted.getOrDefault(entry.residentId(), Instant.MAX)))
+                        .collectList());
     }
 
     /** @param kinds names of {@link TopicEntry.Kind} with blanks between them */

@@ -132,16 +132,25 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
     }
 
     private Flux<Latest> latest(MessageContext context) {
-        return staff.findByResident(context.sender()).flatMapMany(member -> visits.knownTo(member.id())
-                .concatMap(recipient ->
-                        visits.visitsOf(recipient).next().map(visit -> new Latest(recipient, visit, member.id()))));
+        return staff.findByResident(context.sender())
+                .flatMapMany(member -> visits.knownTo(member.id())
+                        .concatMap(recipient -> visits.visitsOf(recipient)
+                                .next()
+                                .map(visit -> new Latest(recipient, visit, member.id()))));
     }
 
     /** Answers 看望 with what is to be done and what colleagues have said. */
     private Mono<Notice> list(Arguments arguments, MessageContext context) {
-        return latest(context).collectList().filter(all -> !all.isEmpty()).flatMap(all -> choose(
-                        all.stream().filter(each -> !each.visit.isOver()).toList(), null, context)
-                .flatMap(reply -> worries.withRemarks(reply, all.get(0).colleague)));
+        return latest(context)
+                .collectList()
+                .filter(all -> !all.isEmpty())
+                .flatMap(all -> choose(
+                                all.stream()
+                                        .filter(each -> !each.visit.isOver())
+                                        .toList(),
+                                null,
+                                context)
+                        .flatMap(reply -> worries.withRemarks(reply, all.get(0).colleague)));
     }
 
     /** Takes a text that begins with a recipient's name as a remark, however the person is called: 老周发烧了. */
@@ -249,35 +258,39 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
 
     /** Takes words that say nothing but that the person is well and something is broken; empty for all others. */
     private Mono<Notice> onlyFault(String words, MessageContext context) {
-        return staff.findByResident(context.sender()).flatMap(member -> visits.knownTo(member.id())
-                .filter(each -> words.contains(each.details().name()))
-                .collectList()
-                .flatMap(named -> {
-                    HomeFaults said = HomeFaults.in(
-                            named.isEmpty()
-                                    ? words
-                                    : words.replace(named.get(0).details().name(), "她"),
-                            clause -> HomeFaults.isCertainFault(clause, context));
-                    Visit.Finding finding = FindingParser.wellBeing(said.rest()).orElse(null);
-                    boolean ofPerson = finding != null
-                            || said.rest().isEmpty() && (!named.isEmpty() || words.matches("(?:[他她](?!们)|老人).*"));
-                    if (said.faults().isEmpty() || !ofPerson || context.isEmergency(words)) {
-                        return Mono.empty();
-                    }
-                    return (named.isEmpty() ? justVisited(context) : Mono.just(named))
-                            .flatMap(meant -> meant.size() > 1
-                                    ? Mono.just(Notice.of("visit-remark-whose")
-                                            .with(
-                                                    "list",
-                                                    meant.stream()
-                                                            .map(each -> each.details()
-                                                                    .name())
-                                                            .toList()))
-                                    : reportFault(meant.get(0), finding, words, member.id())
-                                            .map(reply -> reply.with(
-                                                    ChatCommand.FORWARD,
-                                                    atHomeOf(meant.get(0), said.faults(), context))));
-                }));
+        return staff.findByResident(context.sender())
+                .flatMap(member -> visits.knownTo(member.id())
+                        .filter(each -> words.contains(each.details().name()))
+                        .collectList()
+                        .flatMap(named -> {
+                            HomeFaults said = HomeFaults.in(
+                                    named.isEmpty()
+                                            ? words
+                                            : words.replace(
+                                                    named.get(0).details().name(), "她"),
+                                    clause -> HomeFaults.isCertainFault(clause, context));
+                            Visit.Finding finding =
+                                    FindingParser.wellBeing(said.rest()).orElse(null);
+                            boolean ofPerson = finding != null
+                                    || said.rest().isEmpty()
+                                            && (!named.isEmpty() || words.matches("(?:[他她](?!们)|老人).*"));
+                            if (said.faults().isEmpty() || !ofPerson || context.isEmergency(words)) {
+                                return Mono.empty();
+                            }
+                            return (named.isEmpty() ? justVisited(context) : Mono.just(named))
+                                    .flatMap(meant -> meant.size() > 1
+                                            ? Mono.just(Notice.of("visit-remark-whose")
+                                                    .with(
+                                                            "list",
+                                                            meant.stream()
+                                                                    .map(each -> each.details()
+                                                                            .name())
+                                                                    .toList()))
+                                            : reportFault(meant.get(0), finding, words, member.id())
+                                                    .map(reply -> reply.with(
+                                                            ChatCommand.FORWARD,
+                                                            atHomeOf(meant.get(0), said.faults(), context))));
+                        }));
     }
 
     /** Returns those whose visit is open or has just ended; empty if there is nobody. */

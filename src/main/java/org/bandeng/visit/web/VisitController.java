@@ -94,12 +94,16 @@ class VisitController {
     }
 
     private Mono<Row> row(Recipient recipient) {
-        return visits.visitsOf(recipient).take(VISITS_SHOWN).collectList().flatMap(last -> Flux.fromIterable(last)
-                .concatMap(visits::remarksOf)
+        return visits.visitsOf(recipient)
+                .take(VISITS_SHOWN)
                 .collectList()
-                .zipWith(
-                        service.isDeliverable(recipient),
-                        (remarks, deliverable) -> new Row(recipient, last, remarks, deliverable, clock.instant())));
+                .flatMap(last -> Flux.fromIterable(last)
+                        .concatMap(visits::remarksOf)
+                        .collectList()
+                        .zipWith(
+                                service.isDeliverable(recipient),
+                                (remarks, deliverable) ->
+                                        new Row(recipient, last, remarks, deliverable, clock.instant())));
     }
     /** Shows every visit to one recipient with its steps, latest visit first. */
     @GetMapping("/{id:[0-9]{1,18}}")

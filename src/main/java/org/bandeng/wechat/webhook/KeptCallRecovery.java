@@ -120,10 +120,12 @@ class KeptCallRecovery {
         return Mono.fromCallable(() -> parser.parse(call.body(), call.call()))
                 .flatMap(parsed -> Mono.justOrEmpty(InboundMessageMapper.toInboundMessage(parsed)))
                 .map(message -> new Kept(call.key(), message, inbound.overtakes(message)))
-                .onErrorResume(MessageXml.UnreadableException.class, unreadable -> unhandled
-                        .storeUnreadable(call.body())
-                        .then(deferredMessages.delete(call.key()))
-                        .then(Mono.empty()));
+                .onErrorResume(
+                        MessageXml.UnreadableException.class,
+                        unreadable -> unhandled
+                                .storeUnreadable(call.body())
+                                .then(deferredMessages.delete(call.key()))
+                                .then(Mono.empty()));
     }
 
     private Mono<Void> reprocess(Kept kept, List<Kept> ofSender) {

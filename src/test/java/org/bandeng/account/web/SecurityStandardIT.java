@@ -367,10 +367,11 @@ class SecurityStandardIT {
 
     @Test
     void onlyGetAndPostAreAccepted() throws Exception {
-        assertThat(handlers().keySet()).isNotEmpty().allSatisfy(mapping -> assertThat(
-                        mapping.getMethodsCondition().getMethods())
-                .hasSize(1)
-                .isSubsetOf(RequestMethod.GET, RequestMethod.POST));
+        assertThat(handlers().keySet())
+                .isNotEmpty()
+                .allSatisfy(mapping -> assertThat(mapping.getMethodsCondition().getMethods())
+                        .hasSize(1)
+                        .isSubsetOf(RequestMethod.GET, RequestMethod.POST));
         for (String method : List.of("PUT", "PATCH", "DELETE", "TRACE")) {
             HttpRequest request = HttpRequest.newBuilder(URI.create(program.address() + "/open311/v2/services.json"))
                     .method(method, HttpRequest.BodyPublishers.noBody())

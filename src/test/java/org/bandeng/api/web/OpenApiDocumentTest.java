@@ -111,8 +111,12 @@ class OpenApiDocumentTest {
     private void describeOperation(ObjectNode operation) {
         String id = operation.get("operationId").asString();
         operation.put("summary", text("operations", "", id));
-        operation.path("parameters").forEach(parameter -> ((ObjectNode) parameter)
-                .put("description", text("parameters", id, parameter.get("name").asString())));
+        operation
+                .path("parameters")
+                .forEach(parameter -> ((ObjectNode) parameter)
+                        .put(
+                                "description",
+                                text("parameters", id, parameter.get("name").asString())));
         operation.withObject("/responses/default").put("$ref", "#/components/responses/Problem");
     }
 

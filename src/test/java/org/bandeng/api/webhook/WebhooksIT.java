@@ -163,9 +163,10 @@ class WebhooksIT {
         String number = opens("pets", "7号楼1单元302", "大刘家的狗咬人");
 
         await().until(() -> about(number).size() >= 2);
-        assertThat(about(number)).allSatisfy(call -> assertThat(call.getBodyAsString())
-                .contains("\"confidential\":true")
-                .doesNotContain("大刘", "单元302"));
+        assertThat(about(number))
+                .allSatisfy(call -> assertThat(call.getBodyAsString())
+                        .contains("\"confidential\":true")
+                        .doesNotContain("大刘", "单元302"));
     }
 
     @Test

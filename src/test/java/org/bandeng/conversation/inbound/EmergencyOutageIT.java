@@ -95,8 +95,9 @@ class EmergencyOutageIT {
             stores.forEach(StoreProcess::goesOn);
         }
 
-        await().atMost(RECOVERY).ignoreExceptions().untilAsserted(() -> assertThat(calls)
-                .allSatisfy(call -> {
+        await().atMost(RECOVERY)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(calls).allSatisfy(call -> {
                     ResidentTickets tickets = new ResidentTickets(program, call.resident);
                     assertThat(tickets.each("urgent || place_text")).containsExactly("true幸福里3号楼2单元");
                     assertThat(alertsToTheFitter())
@@ -129,9 +130,11 @@ class EmergencyOutageIT {
             redis.goesOn();
         }
 
-        await().atMost(RECOVERY).untilAsserted(() -> assertThat(residents.values())
-                .allSatisfy(resident -> assertThat(new ResidentTickets(program, resident).each("urgent || place_text"))
-                        .containsExactly("true幸福里5号楼3单元201")));
+        await().atMost(RECOVERY)
+                .untilAsserted(() -> assertThat(residents.values())
+                        .allSatisfy(resident -> assertThat(
+                                        new ResidentTickets(program, resident).each("urgent || place_text"))
+                                .containsExactly("true幸福里5号楼3单元201")));
     }
 
     @Test
@@ -172,9 +175,10 @@ class EmergencyOutageIT {
         redis.hangs();
         try {
             resident.says("着火了");
-            await().atMost(RECOVERY).until(() -> !new ResidentTickets(program, resident)
-                    .each("number")
-                    .isEmpty());
+            await().atMost(RECOVERY)
+                    .until(() -> !new ResidentTickets(program, resident)
+                            .each("number")
+                            .isEmpty());
             resident.says("5号楼1单元");
 
             await().atMost(RECOVERY)
@@ -203,9 +207,10 @@ class EmergencyOutageIT {
             postgreSql.goesOn();
         }
 
-        await().atMost(RECOVERY).ignoreExceptions().untilAsserted(() -> assertThat(
-                        new ResidentTickets(program, resident).each("place_text"))
-                .containsExactly("幸福里7号楼4单元"));
+        await().atMost(RECOVERY)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(new ResidentTickets(program, resident).each("place_text"))
+                        .containsExactly("幸福里7号楼4单元"));
     }
 
     private record Call(TestResident resident, CompletableFuture<HttpResponse<String>> response) {

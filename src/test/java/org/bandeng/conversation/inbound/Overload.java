@@ -11,9 +11,10 @@ public final class Overload {
 
     public static void during(TestProgram program, Runnable story) {
         TurnAdmission admission = program.bean(TurnAdmission.class);
-        IntStream.range(0, TurnAdmission.MAX_TURNS).forEach(turn -> admission
-                .enter(OverloadIT.greeting("oOther" + turn), Duration.ofSeconds(30), () -> false)
-                .block());
+        IntStream.range(0, TurnAdmission.MAX_TURNS)
+                .forEach(turn -> admission
+                        .enter(OverloadIT.greeting("oOther" + turn), Duration.ofSeconds(30), () -> false)
+                        .block());
         try {
             story.run();
         } finally {

@@ -46,8 +46,9 @@ class BrokenScriptsTest {
         List<Problem> problems = problems(name, text);
 
         assertThat(problems).isNotEmpty();
-        assertThat(problems).as("each has a Chinese text").noneMatch(problem -> problem.translated(Locale.CHINA)
-                .equals(problem));
+        assertThat(problems)
+                .as("each has a Chinese text")
+                .noneMatch(problem -> problem.translated(Locale.CHINA).equals(problem));
         Problem first = problems.get(0);
         assertThat(first.message()).contains(expected.group(2));
         if (first.file().endsWith(".yaml")) {
@@ -81,8 +82,9 @@ class BrokenScriptsTest {
         texts.put(name, text);
         try {
             String script = name.replace(".yaml", "");
-            return ScriptChecker.check(DialogFiles.of("dialogs", texts).scripts(), each -> each.name()
-                            .equals(script))
+            return ScriptChecker.check(
+                            DialogFiles.of("dialogs", texts).scripts(),
+                            each -> each.name().equals(script))
                     .problems();
         } catch (ProblemsException e) {
             return e.problems();

@@ -62,22 +62,23 @@ public final class RandomDialogEnvironment {
 
     /** Describes the invariant that the state violates, or returns an empty string. */
     public String brokenIn(ConversationState state, Variables variables) {
-        return DialogInvariants.brokenIn(scripts, state, variables, action -> environment
-                .outcomes(action)
-                .get(0));
+        return DialogInvariants.brokenIn(
+                scripts,
+                state,
+                variables,
+                action -> environment.outcomes(action).get(0));
     }
 
     /** Returns a random event with the variables that it needs. */
     public static Input.Event event(SplittableRandom chance, Input.Words words) {
         String name = EVENTS.get(chance.nextInt(EVENTS.size()));
-        Map<String, String> known =
-                switch (name) {
-                    case "survey" -> Map.of("ticket.number", "1010", "score", String.valueOf(1 + chance.nextInt(5)));
-                    case "follow-up" -> Map.of("ticket.number", "1010", "ticket.status", "dispatched", "reply", "urge");
-                    case "which-ticket" -> Map.of("reply", "done");
-                    case "voice" -> Map.of("inside", String.valueOf(chance.nextBoolean()));
-                    default -> Map.of();
-                };
+        Map<String, String> known = switch (name) {
+            case "survey" -> Map.of("ticket.number", "1010", "score", String.valueOf(1 + chance.nextInt(5)));
+            case "follow-up" -> Map.of("ticket.number", "1010", "ticket.status", "dispatched", "reply", "urge");
+            case "which-ticket" -> Map.of("reply", "done");
+            case "voice" -> Map.of("inside", String.valueOf(chance.nextBoolean()));
+            default -> Map.of();
+        };
         List<Candidate> offered = name.equals("which-ticket")
                 ? List.of(new Candidate("1010", "编号 1010 照明报修"), new Candidate("1029", "编号 1029 停车问题"))
                 : List.of();

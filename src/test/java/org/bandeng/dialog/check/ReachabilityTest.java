@@ -58,9 +58,9 @@ class ReachabilityTest {
     private static List<String> findings(String steps) {
         Map<String, String> texts = new HashMap<>(SHIPPED);
         texts.put("trial.yaml", "dialog: trial\ntitle: 试试\npurpose: 试试\nowner: 测试\nstart: [试试看]\nsteps: " + steps);
-        ScriptCheckReport report =
-                ScriptChecker.check(DialogFiles.of("dialogs", texts).scripts(), script -> script.name()
-                        .equals("trial"));
+        ScriptCheckReport report = ScriptChecker.check(
+                DialogFiles.of("dialogs", texts).scripts(),
+                script -> script.name().equals("trial"));
         return Stream.concat(report.problems().stream(), report.notes().stream())
                 .filter(finding -> finding.file().endsWith("trial.yaml"))
                 .map(Problem::message)

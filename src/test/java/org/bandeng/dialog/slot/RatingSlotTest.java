@@ -19,9 +19,10 @@ class RatingSlotTest {
 
     @Test
     void typingACaptionGivesItsScore() {
-        assertThat(RATING.options(REQUIRED)).allSatisfy((score, caption) -> assertThat(
-                        answerOf(parse(RATING, caption, REQUIRED)).value())
-                .isEqualTo(score));
+        assertThat(RATING.options(REQUIRED))
+                .allSatisfy((score, caption) -> assertThat(
+                                answerOf(parse(RATING, caption, REQUIRED)).value())
+                        .isEqualTo(score));
     }
 
     @Test

@@ -36,9 +36,11 @@ class DialogFolderTest {
         write("a.yaml reports/a.yaml");
 
         assertThatThrownBy(() -> DialogFileStore.texts(folder))
-                .isInstanceOfSatisfying(ProblemsException.class, error -> assertThat(error.problems())
-                        .map(problem -> problem.translated(Locale.CHINA).toString())
-                        .containsExactly("dialogs/reports/a.yaml:1:1: 这个文件和 dialogs/a.yaml 重名了，请只留一份"));
+                .isInstanceOfSatisfying(
+                        ProblemsException.class,
+                        error -> assertThat(error.problems())
+                                .map(problem -> problem.translated(Locale.CHINA).toString())
+                                .containsExactly("dialogs/reports/a.yaml:1:1: 这个文件和 dialogs/a.yaml 重名了，请只留一份"));
     }
 
     @Test

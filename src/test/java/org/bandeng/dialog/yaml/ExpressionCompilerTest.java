@@ -63,8 +63,9 @@ class ExpressionCompilerTest {
     @Test
     void pointsAtTheUnknownName() {
         assertThatThrownBy(() -> ExpressionCompiler.compile("dark && dayz > 1", SLOTS))
-                .isInstanceOfSatisfying(InvalidExpressionException.class, mistake -> assertThat(mistake.offset())
-                        .isEqualTo(8));
+                .isInstanceOfSatisfying(
+                        InvalidExpressionException.class,
+                        mistake -> assertThat(mistake.offset()).isEqualTo(8));
     }
 
     @Test

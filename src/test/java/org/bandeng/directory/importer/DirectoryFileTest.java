@@ -100,8 +100,9 @@ class DirectoryFileTest {
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
         ResourceBundle chinese = ResourceBundle.getBundle("messages", Locale.ROOT, exact);
 
-        assertThat(keys).allSatisfy(key -> assertThat(DirectoryMessage.english().getString(key))
-                .isNotEqualTo(chinese.getString(key)));
+        assertThat(keys)
+                .allSatisfy(key ->
+                        assertThat(DirectoryMessage.english().getString(key)).isNotEqualTo(chinese.getString(key)));
     }
 
     @Test

@@ -88,9 +88,15 @@ class LargeImportIT {
     void importsFourteenThousandUnitsWithTheirStewards() throws Exception {
         String[] rows = Stream.concat(
                         Stream.of("序号,小区,楼栋,单元,所属网格,红管家"),
-                        IntStream.range(0, ROWS).mapToObj(row -> "%d,第%d苑,%d栋,%d,第%d网格,管家%c"
-                                .formatted(
-                                        row, row / 400, row / 4 % 100 + 1, row % 4 + 1, row / 100, 0x6000 + row / 4)))
+                        IntStream.range(0, ROWS)
+                                .mapToObj(row -> "%d,第%d苑,%d栋,%d,第%d网格,管家%c"
+                                        .formatted(
+                                                row,
+                                                row / 400,
+                                                row / 4 % 100 + 1,
+                                                row % 4 + 1,
+                                                row / 100,
+                                                0x6000 + row / 4)))
                 .toArray(String[]::new);
         byte[] workbook = xlsx(book -> sheet(book, "楼栋", rows));
 
@@ -98,11 +104,13 @@ class LargeImportIT {
         clerk.logIn("admin", Staff.PASSWORD);
         Document page = Jsoup.parse(clerk.get("/inbox/directory").body());
 
-        Document preview = timed("the places' preview", () -> clerk.upload(
-                        page, "/inbox/directory/preview", "files", Map.of(), Map.of("楼栋.xlsx", workbook))
-                .body());
-        Document done = timed("their import", () -> clerk.submit(preview, "/inbox/directory", Map.of())
-                .body());
+        Document preview = timed(
+                "the places' preview",
+                () -> clerk.upload(page, "/inbox/directory/preview", "files", Map.of(), Map.of("楼栋.xlsx", workbook))
+                        .body());
+        Document done = timed(
+                "their import",
+                () -> clerk.submit(preview, "/inbox/directory", Map.of()).body());
 
         assertThat(done.text()).contains("导入好了");
         assertThat(program.value("select count(*) from post p join place u on u.id = p.place_id where u.kind = 'unit'"))
@@ -113,14 +121,16 @@ class LargeImportIT {
     private static void importsAFlatInEachUnit(Clerk clerk) throws Exception {
         String[] rows = Stream.concat(
                         Stream.of("小区,楼栋,单元,房号,姓名,电话,备注"),
-                        IntStream.range(0, ROWS).mapToObj(row -> "第%d苑,%d,%d,101,住户%c,138%08d,独居"
-                                .formatted(row / 400, row / 4 % 100 + 1, row % 4 + 1, 0x6000 + row, row)))
+                        IntStream.range(0, ROWS)
+                                .mapToObj(row -> "第%d苑,%d,%d,101,住户%c,138%08d,独居"
+                                        .formatted(row / 400, row / 4 % 100 + 1, row % 4 + 1, 0x6000 + row, row)))
                 .toArray(String[]::new);
         Map<String, byte[]> file = Map.of("住户.xlsx", xlsx(book -> sheet(book, "住户", rows)));
         Document page = Jsoup.parse(clerk.get("/inbox/households").body());
 
         Document preview = timed(
-                "the register's preview", () -> clerk.upload(page, "/inbox/households/upload", "file", Map.of(), file)
+                "the register's preview",
+                () -> clerk.upload(page, "/inbox/households/upload", "file", Map.of(), file)
                         .body());
         timed("its import", () -> clerk.fillIn(preview, "/inbox/households/import"));
         Document residents = timed(

@@ -72,8 +72,9 @@ class LlmInterpreterTest {
                 .toList();
 
         assertThat(order).containsExactly("do", "target", "script", "place", "words");
-        assertThat(examples).isNotEmpty().allSatisfy(example -> assertThat(order)
-                .containsSubsequence(example.propertyNames()));
+        assertThat(examples)
+                .isNotEmpty()
+                .allSatisfy(example -> assertThat(order).containsSubsequence(example.propertyNames()));
     }
 
     @Test

@@ -86,8 +86,9 @@ class AlarmGuardTest {
                         .orElseThrow()
                         .commands())
                 .singleElement()
-                .isInstanceOfSatisfying(EmergencyCommand.UpdateEmergency.class, update -> assertThat(update.called())
-                        .isEqualTo(called));
+                .isInstanceOfSatisfying(
+                        EmergencyCommand.UpdateEmergency.class,
+                        update -> assertThat(update.called()).isEqualTo(called));
     }
 
     @Test

@@ -132,11 +132,14 @@ class MatterRulesTest {
     @ParameterizedTest
     @ValueSource(strings = {"另外", "还有", "再就是"})
     void twoAnnouncedProblemsGetTwoTickets(String connective) {
-        scripts().forEach(one -> scripts().filter(other -> !other.equals(one)).forEach(other -> {
-            String text = UNIT + PROBLEMS.get(one) + " " + connective + PROBLEMS.get(other);
+        scripts()
+                .forEach(one -> scripts().filter(other -> !other.equals(one)).forEach(other -> {
+                    String text = UNIT + PROBLEMS.get(one) + " " + connective + PROBLEMS.get(other);
 
-            assertThat(categories(decide(forced(text), start(text)))).as(text).containsExactly(one, other);
-        }));
+                    assertThat(categories(decide(forced(text), start(text))))
+                            .as(text)
+                            .containsExactly(one, other);
+                }));
     }
 
     @Test
@@ -151,12 +154,15 @@ class MatterRulesTest {
     @ParameterizedTest
     @ValueSource(strings = {"就一个事", "这两条是一回事啊", "咋给我登记了两次", "我说的是同一个问题，请合并。"})
     void oneMatterJoinsTwoTickets(String words) {
-        assertThat(withTwoTickets(words).outcomes()).allSatisfy(outcome -> assertThat(
-                        outcome.decision().commands())
-                .singleElement()
-                .isInstanceOfSatisfying(FollowUpCommand.Merge.class, merge -> assertThat(List.of(
-                                merge.ticket().number(), merge.duplicate().number()))
-                        .containsExactly("t1", "t2")));
+        assertThat(withTwoTickets(words).outcomes())
+                .allSatisfy(outcome -> assertThat(outcome.decision().commands())
+                        .singleElement()
+                        .isInstanceOfSatisfying(
+                                FollowUpCommand.Merge.class,
+                                merge -> assertThat(List.of(
+                                                merge.ticket().number(),
+                                                merge.duplicate().number()))
+                                        .containsExactly("t1", "t2")));
     }
 
     @ParameterizedTest

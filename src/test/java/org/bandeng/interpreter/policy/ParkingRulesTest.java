@@ -78,9 +78,14 @@ class ParkingRulesTest {
         assertThat(ForcedReadings.of("'tickets':[" + BAY + "]", "地库C区41号").outcomes())
                 .allSatisfy(outcome -> assertThat(outcome.decision().commands())
                         .singleElement()
-                        .isInstanceOfSatisfying(FollowUpCommand.Relocate.class, move -> assertThat(
-                                        move.words().analysis().place().one().name())
-                                .endsWith("C区41号")));
+                        .isInstanceOfSatisfying(
+                                FollowUpCommand.Relocate.class,
+                                move -> assertThat(move.words()
+                                                .analysis()
+                                                .place()
+                                                .one()
+                                                .name())
+                                        .endsWith("C区41号")));
     }
 
     @ParameterizedTest

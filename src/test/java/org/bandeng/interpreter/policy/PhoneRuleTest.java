@@ -87,8 +87,9 @@ class PhoneRuleTest {
         assertThat(ForcedReadings.of(SITUATIONS.get(2), "好的 13912340077").outcomes())
                 .allSatisfy(outcome -> assertThat(outcome.decision().commands())
                         .singleElement()
-                        .isInstanceOfSatisfying(GeneralCommand.SetContact.class, contact -> assertThat(contact.ticket())
-                                .isEqualTo("t1")));
+                        .isInstanceOfSatisfying(
+                                GeneralCommand.SetContact.class,
+                                contact -> assertThat(contact.ticket()).isEqualTo("t1")));
     }
 
     @Test

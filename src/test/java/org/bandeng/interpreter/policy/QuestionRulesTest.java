@@ -94,24 +94,30 @@ class QuestionRulesTest {
     @ParameterizedTest
     @ValueSource(strings = {"消防演练是哪天", "下礼拜要做电梯年检 那天还能坐吗", "请问车位月租多少钱"})
     void aQuestionAloneIsNotAskedForAPlace(String text) {
-        assertAlways("", text, commands -> commands.stream()
-                .noneMatch(command -> command instanceof DialogCommand.Start start
-                        && !start.request().analysis().today()
-                        && ForcedReadings.RELEASE
-                                .scripts()
-                                .named(start.script())
-                                .orElseThrow()
-                                .asksForPlace()
-                        && !start.script().equals("policy-question")));
+        assertAlways(
+                "",
+                text,
+                commands -> commands.stream()
+                        .noneMatch(command -> command instanceof DialogCommand.Start start
+                                && !start.request().analysis().today()
+                                && ForcedReadings.RELEASE
+                                        .scripts()
+                                        .named(start.script())
+                                        .orElseThrow()
+                                        .asksForPlace()
+                                && !start.script().equals("policy-question")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"听说隔壁小区昨天电动车起火了 咱们充电棚有灭火器吗", "看新闻说有燃气泄漏的，想咨询一下如何安装燃气报警器", "听说明天搞演习 是不是真的"})
     void aQuestionAboutNewsIsNoRepair(String text) {
-        assertAlways("", text, commands -> commands.stream()
-                .noneMatch(command -> command instanceof DialogCommand.Start start
-                        && List.of("ev-charging", "water-power-gas-heating", "security-fire", "chatter")
-                                .contains(start.script())));
+        assertAlways(
+                "",
+                text,
+                commands -> commands.stream()
+                        .noneMatch(command -> command instanceof DialogCommand.Start start
+                                && List.of("ev-charging", "water-power-gas-heating", "security-fire", "chatter")
+                                        .contains(start.script())));
     }
 
     @ParameterizedTest
@@ -134,8 +140,10 @@ class QuestionRulesTest {
     @ValueSource(strings = {"删除我的信息", "把我的个人资料都删了", "请注销我的账号", "删除我的个人信息打物业哪个电话"})
     void aWishForErasureReachesStaff(String text) {
         Stream.of("", IN_DISPUTE, REPORTED, ASKED_FOR_PLACE)
-                .forEach(situation -> assertAlways(situation, text, commands -> commands.stream()
-                        .anyMatch(GeneralCommand.RequestPerson.class::isInstance)));
+                .forEach(situation -> assertAlways(
+                        situation,
+                        text,
+                        commands -> commands.stream().anyMatch(GeneralCommand.RequestPerson.class::isInstance)));
     }
 
     @ParameterizedTest

@@ -45,8 +45,10 @@ public class TodayRulesTest {
                         || report(command).findAny().isPresent())
                 .toList();
 
-        assertThat(reports).isNotEmpty().allMatch(command -> report(command)
-                .allMatch(words -> words.analysis().today()));
+        assertThat(reports)
+                .isNotEmpty()
+                .allMatch(command ->
+                        report(command).allMatch(words -> words.analysis().today()));
     }
 
     @Test
@@ -59,8 +61,9 @@ public class TodayRulesTest {
 
             Decision decision = applied(turn, Decision.of(start));
 
-            assertThat(report(decision.commands().get(0))).singleElement().matches(marked -> marked.analysis()
-                    .today());
+            assertThat(report(decision.commands().get(0)))
+                    .singleElement()
+                    .matches(marked -> marked.analysis().today());
         }
     }
 
@@ -80,8 +83,9 @@ public class TodayRulesTest {
                         .filteredOn(outcome -> !outcome.decision().mayDecline())
                         .allMatch(outcome -> outcome.decision().commands().stream()
                                 .anyMatch(command -> command instanceof FollowUpCommand.RaisePriority
-                                        || report(command).anyMatch(words -> words.analysis()
-                                                .today())));
+                                        || report(command)
+                                                .anyMatch(words ->
+                                                        words.analysis().today())));
             }
         }
     }

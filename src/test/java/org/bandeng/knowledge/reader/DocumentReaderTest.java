@@ -182,8 +182,9 @@ class DocumentReaderTest {
 
     private static void assertRefused(String name, byte[] file, String code) {
         assertThatThrownBy(() -> DocumentReader.read(name, file))
-                .isInstanceOfSatisfying(ValidationException.class, refused -> assertThat(refused.code())
-                        .isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        ValidationException.class,
+                        refused -> assertThat(refused.code()).isEqualTo(code));
     }
 
     private static String cell(String text) {

@@ -132,7 +132,8 @@ class PdfAndWorkbookTest {
 
     private static void assertRefused(String name, byte[] file, String code) {
         assertThatThrownBy(() -> DocumentReader.read(name, file))
-                .isInstanceOfSatisfying(ValidationException.class, refused -> assertThat(refused.code())
-                        .isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        ValidationException.class,
+                        refused -> assertThat(refused.code()).isEqualTo(code));
     }
 }

@@ -140,8 +140,9 @@ class WordFilesTest {
 
     private static void assertRefused(byte[] file, String code) {
         assertThatThrownBy(() -> DocFile.of(file))
-                .isInstanceOfSatisfying(ValidationException.class, refused -> assertThat(refused.code())
-                        .isEqualTo(code));
+                .isInstanceOfSatisfying(
+                        ValidationException.class,
+                        refused -> assertThat(refused.code()).isEqualTo(code));
     }
 
     private static byte[] file(String name) throws IOException {

@@ -91,8 +91,9 @@ abstract class SpeechFixture {
 
     static void transcribesLate() {
         program.rows("update pending_transcript set due_at = 'epoch' returning message_id");
-        await().atMost(PATIENCE).until(() -> program.rows("select message_id from pending_transcript")
-                .isEmpty());
+        await().atMost(PATIENCE)
+                .until(() -> program.rows("select message_id from pending_transcript")
+                        .isEmpty());
     }
 
     /** Returns for each ticket that is not withdrawn whether it is an emergency. */

@@ -204,12 +204,13 @@ class SpeechRecognitionIT extends SpeechFixture {
         assertThat(replies(auntLi).get(1)).contains("1号楼1单元");
         // The repeated delivery may fetch the first reply itself.
         String fetched = TestResident.textOf(repeated.join().body());
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        Stream.of(List.of(fetched), weChat.pushesTo(auntLi.openId()), List.of(passive))
-                                .flatMap(List::stream)
-                                .filter(text -> !text.isEmpty())
-                                .map(SpeechRecognitionIT::withoutLinks))
-                .containsExactlyElementsOf(replies(auntLi)));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                Stream.of(List.of(fetched), weChat.pushesTo(auntLi.openId()), List.of(passive))
+                                        .flatMap(List::stream)
+                                        .filter(text -> !text.isEmpty())
+                                        .map(SpeechRecognitionIT::withoutLinks))
+                        .containsExactlyElementsOf(replies(auntLi)));
         assertThat(SERVICE.requests()).hasSize(1);
     }
 

@@ -214,11 +214,12 @@ class InvitationsIT extends TownStories {
     }
 
     private static void awaitHeld(TestResident resident, String notice) {
-        await(notice).untilAsserted(() -> assertThat(program.rows("""
+        await(notice)
+                .untilAsserted(() -> assertThat(program.rows("""
                         select d.status from delivery d join message m on m.id = d.message_id
                         where m.resident_id = %s and m.notice = '%s'""".formatted(idOf(resident), notice)))
-                .map(row -> row.get("status"))
-                .isEqualTo(List.of("held")));
+                        .map(row -> row.get("status"))
+                        .isEqualTo(List.of("held")));
     }
 
     private static String requestedScene() {

@@ -75,9 +75,10 @@ class CopiedDataIT {
         Path log = folder.resolve("redis.log");
 
         assertThatThrownBy(() -> EmbeddedRedis.start(folder))
-                .isInstanceOfSatisfying(CannotStartException.class, refusal -> assertThat(
-                                refusal.explanation().chinese())
-                        .contains("Bad file format", log.toString()));
+                .isInstanceOfSatisfying(
+                        CannotStartException.class,
+                        refusal -> assertThat(refusal.explanation().chinese())
+                                .contains("Bad file format", log.toString()));
         assertThat(log).content().contains("Bad file format");
     }
 

@@ -153,9 +153,10 @@ class RedisClusterIT {
 
     private static void awaitMetrics(TestProgram program, String... lines) {
         Clerk prometheus = new Clerk(program);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                        prometheus.get("/actuator/prometheus").body())
-                .contains(lines));
+        await().atMost(PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(prometheus.get("/actuator/prometheus").body())
+                                .contains(lines));
     }
 
     /** Only a client that asks for HTML gets an error as a page. */
@@ -219,8 +220,9 @@ class RedisClusterIT {
         healthy.redis.clusterMeet("127.0.0.1", frozen.port);
         replica.redis.clusterMeet("127.0.0.1", frozen.port);
         replica.redis.clusterMeet("127.0.0.1", healthy.port);
-        await().atMost(PATIENCE).until(() -> List.of(healthy, frozen, replica).stream()
-                .allMatch(node -> node.redis.clusterInfo().contains("cluster_state:ok")));
+        await().atMost(PATIENCE)
+                .until(() -> List.of(healthy, frozen, replica).stream()
+                        .allMatch(node -> node.redis.clusterInfo().contains("cluster_state:ok")));
         replica.redis.clusterReplicate(frozen.redis.clusterMyId());
     }
 }

@@ -77,8 +77,9 @@ class ErasureIT {
                     .isEqualTo(0L);
         }
         await("the file is gone").until(() -> !files().contains(picture));
-        await("no word is left").until(() -> program.value("select summary from ticket where number = " + number)
-                .equals(""));
+        await("no word is left")
+                .until(() -> program.value("select summary from ticket where number = " + number)
+                        .equals(""));
         assertThat(program.rows("select place_text, status, category from ticket where number = " + number)
                         .get(0))
                 .containsEntry("place_text", "幸福里5号楼2单元")
@@ -223,8 +224,9 @@ class ErasureIT {
     private void erase() {
         long resident = id();
         auntLi.event("user_authorization_revoke", "");
-        await("erased").until(() -> program.value("select erased_at is not null from resident where id = " + resident)
-                .equals(true));
+        await("erased")
+                .until(() -> program.value("select erased_at is not null from resident where id = " + resident)
+                        .equals(true));
     }
 
     /** Searches every column of the database that can hold text. */
@@ -304,8 +306,9 @@ class ErasureIT {
         wangFang.writes(number, "师傅在路上");
         wangFang.does(TicketAction.RESOLVE, number, "换了新灯泡");
 
-        await("no word is left").until(() -> program.value("select summary from ticket where number = " + number)
-                .equals(""));
+        await("no word is left")
+                .until(() -> program.value("select summary from ticket where number = " + number)
+                        .equals(""));
         assertThat(program.value("select count(*) from message where resident_id = " + resident))
                 .isEqualTo(0L);
         assertThat(program.value("select with_staff_since is null from resident where id = " + resident))

@@ -59,9 +59,10 @@ class RetentionIT {
     void oldMessagesAndPicturesOfAClosedTicketAreDeleted() {
         TicketNumber number = auntLi.reports("6号楼1单元楼道灯坏了");
         auntLi.sendsPicture("media-of-long-ago");
-        await("the picture").until(() -> program.value(
-                        "select count(*) from media where status = 'stored' and resident_id = " + id())
-                .equals(1L));
+        await("the picture")
+                .until(() -> program.value(
+                                "select count(*) from media where status = 'stored' and resident_id = " + id())
+                        .equals(1L));
         Path file = Path.of(program.property("bandeng.data-dir"))
                 .resolve("media")
                 .resolve((String) program.value("select file from media where resident_id = " + id()));
@@ -69,8 +70,9 @@ class RetentionIT {
         wangFang.does(TicketAction.RESOLVE, number, "换了灯泡");
         auntLi.says("5");
         auntLi.says("没有");
-        await("closed").until(() -> program.value("select not open from ticket where number = " + number)
-                .equals(true));
+        await("closed")
+                .until(() -> program.value("select not open from ticket where number = " + number)
+                        .equals(true));
         assertThat(file).exists();
         threeYearsPass();
         auntLi.says("你好");

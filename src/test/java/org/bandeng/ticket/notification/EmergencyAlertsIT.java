@@ -252,10 +252,11 @@ class EmergencyAlertsIT extends TownStories {
         String deliveries = """
                 select m.resident_id::text as recipient, m.notice, d.status, d.problem, d.attempts
                 from message m join delivery d on d.message_id = m.id where m.ticket_id = %d""".formatted(ticket(number).id().value());
-        await("a failed attempt to reach " + recipient).untilAsserted(() -> assertThat(program.rows(deliveries))
-                .anyMatch(delivery -> delivery.get("recipient").equals(recipient)
-                        && delivery.get("status").equals("pending")
-                        && delivery.get("problem") != null));
+        await("a failed attempt to reach " + recipient)
+                .untilAsserted(() -> assertThat(program.rows(deliveries))
+                        .anyMatch(delivery -> delivery.get("recipient").equals(recipient)
+                                && delivery.get("status").equals("pending")
+                                && delivery.get("problem") != null));
     }
 
     private static Object assigneeOf(TicketNumber number) {

@@ -147,8 +147,9 @@ class StaffPushesIT extends PushStories {
                 .containsKeys(StaffPushKindsTest.ABOUT_A_VISIT)
                 .allSatisfy((notice, text) -> assertThat(text).contains(ROOM).doesNotContain(PHONE));
         assertThat(pushes(repairer, number).get("work-appointment-proposed")).contains(WORDS);
-        assertThat(others).allSatisfy(other -> assertThat(pushes(other, number))
-                .doesNotContainKeys(StaffPushKindsTest.ABOUT_A_VISIT));
+        assertThat(others)
+                .allSatisfy(other ->
+                        assertThat(pushes(other, number)).doesNotContainKeys(StaffPushKindsTest.ABOUT_A_VISIT));
     }
 
     /** Who has asked the party may no longer see the ticket. */
@@ -214,8 +215,9 @@ class StaffPushesIT extends PushStories {
         assertThat(me.phone().says("退回 " + number + " 不归我管")).contains("不能这样办").doesNotContainPattern(room("703"));
         assertThat(me.phone().says("我的任务")).doesNotContain(number.toString());
         assertThat(ticket(number).version()).isEqualTo(version);
-        assertThat(pushes(me, number)).containsKey("work-passed-on").allSatisfy((notice, text) -> assertThat(text)
-                .doesNotContainPattern(room("703")));
+        assertThat(pushes(me, number))
+                .containsKey("work-passed-on")
+                .allSatisfy((notice, text) -> assertThat(text).doesNotContainPattern(room("703")));
         assertThat(pushes(me, number).getOrDefault("work-mentioned", "")).doesNotContain("13987654321");
     }
 

@@ -88,9 +88,10 @@ class RoutingFileTest {
 
         RoutingFile.read("routing.yaml", levels + file, Set.of("noise", "lighting", "parking"), problems);
 
-        assertThat(problems).extracting(Problem::toString).anySatisfy(problem -> assertThat(problem)
-                .startsWith("routing.yaml:")
-                .contains(told));
+        assertThat(problems)
+                .extracting(Problem::toString)
+                .anySatisfy(problem ->
+                        assertThat(problem).startsWith("routing.yaml:").contains(told));
     }
 
     private static Routing read(String text) {

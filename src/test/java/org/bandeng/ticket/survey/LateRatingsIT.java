@@ -91,8 +91,9 @@ class LateRatingsIT extends SurveyStories {
         resident.says("打错了，5分");
 
         assertThat(surveys())
-                .satisfiesExactly(first -> assertThat(first).startsWith("赵师傅 5"), second -> assertThat(second)
-                        .isEqualTo("陈秀英"));
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("赵师傅 5"),
+                        second -> assertThat(second).isEqualTo("陈秀英"));
     }
 
     @Test

@@ -43,8 +43,9 @@ class TrueRatingsIT extends TownStories {
         assertThat(rows.select("tr:contains(赵师傅)").text()).containsPattern("\\b0 ?%");
         assertThat(rows.select("tr:contains(陈秀英)").text()).doesNotContain("50");
         assertThat(page("/inbox/tickets/" + leak).select(".rating p").eachText())
-                .satisfiesExactly(last -> assertThat(last).contains("5 分", "陈秀英"), first -> assertThat(first)
-                        .contains("1 分", "赵师傅"));
+                .satisfiesExactly(
+                        last -> assertThat(last).contains("5 分", "陈秀英"),
+                        first -> assertThat(first).contains("1 分", "赵师傅"));
         assertThat(clerk.get("/inbox/tickets.csv?view=all&text=" + leak).body()).contains("赵师傅 1、陈秀英 5");
         assertThat(program.bean(TicketResourceMapper.class)
                         .map(ticket(leak), same -> same)

@@ -46,8 +46,10 @@ class MessageXmlPropertyTest {
 
         Throwable thrown = catchThrowable(() -> parser.parse(Texts.splice(body, at, cut, damage), "call"));
 
-        assertThat(thrown).satisfiesAnyOf(none -> assertThat(none).isNull(), refusal -> assertThat(refusal)
-                .isInstanceOf(MessageXml.UnreadableException.class));
+        assertThat(thrown)
+                .satisfiesAnyOf(
+                        none -> assertThat(none).isNull(),
+                        refusal -> assertThat(refusal).isInstanceOf(MessageXml.UnreadableException.class));
     }
 
     @Property(seed = "4")

@@ -34,12 +34,14 @@ class WeChatVectorsTest {
         return read("signatures.json")
                 .required("url")
                 .valueStream()
-                .map(each -> DynamicTest.dynamicTest(text(each, "id"), () -> assertThat(MessageSignature.matches(
-                                text(each, "signature"),
-                                text(each, "token"),
-                                text(each, "timestamp"),
-                                text(each, "nonce")))
-                        .isEqualTo(each.path("valid").asBoolean())));
+                .map(each -> DynamicTest.dynamicTest(
+                        text(each, "id"),
+                        () -> assertThat(MessageSignature.matches(
+                                        text(each, "signature"),
+                                        text(each, "token"),
+                                        text(each, "timestamp"),
+                                        text(each, "nonce")))
+                                .isEqualTo(each.path("valid").asBoolean())));
     }
 
     @TestFactory
@@ -212,7 +214,8 @@ class WeChatVectorsTest {
                 .valueStream()
                 .filter(each -> ours.containsKey(text(each, "id")))
                 .map(each -> DynamicTest.dynamicTest(
-                        text(each, "id"), () -> assertThat((Object) JSON.valueToTree(ours.get(text(each, "id"))
+                        text(each, "id"),
+                        () -> assertThat((Object) JSON.valueToTree(ours.get(text(each, "id"))
                                         .bodyFor(
                                                 new OpenId("OPENID"),
                                                 each.path("body").has("aimsgcontext"))))
@@ -241,9 +244,10 @@ class WeChatVectorsTest {
                 .required("codes")
                 .valueStream()
                 .filter(each -> !text(each, "class").equals("ok"))
-                .map(each -> DynamicTest.dynamicTest(text(each, "code"), () -> assertThat(
-                                ErrorCategory.of(each.path("code").asInt()))
-                        .isIn(classes.get(text(each, "class")))));
+                .map(each -> DynamicTest.dynamicTest(
+                        text(each, "code"),
+                        () -> assertThat(ErrorCategory.of(each.path("code").asInt()))
+                                .isIn(classes.get(text(each, "class")))));
     }
 
     private static JsonNode read(String file) {

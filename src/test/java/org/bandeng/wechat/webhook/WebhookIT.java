@@ -109,9 +109,10 @@ class WebhookIT {
                 .block();
 
         weChat.awaitPush(auntLi.openId(), "登记好了");
-        await("nothing is left behind").until(() -> program.value(
-                        "select count(*) from deferred_message where body like '%" + auntLi.openId() + "%'")
-                .equals(0L));
+        await("nothing is left behind")
+                .until(() -> program.value(
+                                "select count(*) from deferred_message where body like '%" + auntLi.openId() + "%'")
+                        .equals(0L));
     }
 
     @Test

@@ -147,9 +147,10 @@ public class Open311Controller {
     }
 
     private Mono<Open311Response> rows(Flux<Ticket> found) {
-        return places.directory().flatMap(directory -> found.map(ticket -> row(ticket, directory))
-                .collectList()
-                .map(rows -> Open311Response.of("service_requests", "request", rows)));
+        return places.directory()
+                .flatMap(directory -> found.map(ticket -> row(ticket, directory))
+                        .collectList()
+                        .map(rows -> Open311Response.of("service_requests", "request", rows)));
     }
 
     private Map<String, @Nullable Object> row(Ticket ticket, PlaceDirectory directory) {
@@ -229,24 +230,29 @@ public class Open311Controller {
 
     @GetMapping("/open311/v2/requests/{id}.{format}")
     Mono<ResponseEntity<String>> request(@PathVariable String id, @PathVariable String format) {
-        return respond(format, () -> byNumbers(List.of(id))
-                .next()
-                .switchIfEmpty(Mono.error(
-                        () -> new Open311Exception(HttpStatus.NOT_FOUND, "service_request_id was not found: " + id)))
-                .flatMap(ticket -> rows(Flux.just(ticket))));
+        return respond(
+                format,
+                () -> byNumbers(List.of(id))
+                        .next()
+                        .switchIfEmpty(Mono.error(() ->
+                                new Open311Exception(HttpStatus.NOT_FOUND, "service_request_id was not found: " + id)))
+                        .flatMap(ticket -> rows(Flux.just(ticket))));
     }
 
     /** Resolves a token. Every report gets its ticket number at once, so the token is that number. */
     @GetMapping("/open311/v2/tokens/{token}.{format}")
     Mono<ResponseEntity<String>> token(@PathVariable String token, @PathVariable String format) {
-        return respond(format, () -> byNumbers(List.of(token))
-                .next()
-                .switchIfEmpty(
-                        Mono.error(() -> new Open311Exception(HttpStatus.NOT_FOUND, "token was not found: " + token)))
-                .map(ticket -> Open311Response.of(
-                        "service_requests",
-                        "request",
-                        List.of(Map.of("service_request_id", ticket.number().toString(), "token", token)))));
+        return respond(
+                format,
+                () -> byNumbers(List.of(token))
+                        .next()
+                        .switchIfEmpty(Mono.error(
+                                () -> new Open311Exception(HttpStatus.NOT_FOUND, "token was not found: " + token)))
+                        .map(ticket -> Open311Response.of(
+                                "service_requests",
+                                "request",
+                                List.of(Map.of(
+                                        "service_request_id", ticket.number().toString(), "token", token)))));
     }
 
     @PostMapping("/open311/v2/requests.{format}")

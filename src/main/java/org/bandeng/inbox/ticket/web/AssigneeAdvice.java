@@ -28,9 +28,11 @@ class AssigneeAdvice {
 
     @ModelAttribute("assignees")
     Mono<Assignees> assignees() {
-        return areaRoles.assignments().flatMap(roles -> staff.findActive()
-                .collectList()
-                .map(all -> new Assignees(roles, all, dialogs.release().calendar(), LocalDateTime.now(clock))));
+        return areaRoles
+                .assignments()
+                .flatMap(roles -> staff.findActive()
+                        .collectList()
+                        .map(all -> new Assignees(roles, all, dialogs.release().calendar(), LocalDateTime.now(clock))));
     }
 
     /** Somebody to choose, with their day of return if they are on leave. */

@@ -58,27 +58,34 @@ class BulkConversations {
      * @param ends says which reasons the chosen command ends
      */
     Mono<List<Row>> plan(StaffUser user, List<ResidentId> residents, Predicate<QueueEntry.Reason> ends) {
-        return access.reader(user).flatMap(reader -> queue.conversationsOf(reader, residents)
-                .collectList()
-                .flatMap(entries -> previews.asSeenBy(reader.visibility(), entries))
-                .flatMapIterable(entries -> entries)
-                .concatMap(entry -> withWords(entry, reader))
-                .map(row -> row.entry.reason() == QueueEntry.Reason.DANGER ? row.because("danger") : row)
-                .map(row -> row.why.isEmpty() && !ends.test(row.entry.reason()) ? row.because("no-ticket") : row)
-                .collectList());
+        return access.reader(user)
+                .flatMap(reader -> queue.conversationsOf(reader, residents)
+                        .collectList()
+                        .flatMap(entries -> previews.asSeenBy(reader.visibility(), entries))
+                        .flatMapIterable(entries -> entries)
+                        .concatMap(entry -> withWords(entry, reader))
+                        .map(row -> row.entry.reason() == QueueEntry.Reason.DANGER ? row.because("danger") : row)
+                        .map(row ->
+                                row.why.isEmpty() && !ends.test(row.entry.reason()) ? row.because("no-ticket") : row)
+                        .collectList());
     }
 
     private Mono<Row> withWords(QueueEntry entry, QueueRepository.Reader reader) {
         ResidentId resident = new ResidentId(entry.residentId());
-        return transcript.unread(resident, MAX_MESSAGES + 1).collectList().flatMap(all -> conversations
-                .partOf(resident, reader.visibility())
-                .map(part -> all.stream()
-                        .filter(each -> part.messages().test(each.id()))
-                        .toList())
-                .map(shown -> new Row(
-                        entry,
-                        shown,
-                        shown.size() < all.size() ? "unseen-words" : all.size() > MAX_MESSAGES ? "many-words" : "")));
+        return transcript
+                .unread(resident, MAX_MESSAGES + 1)
+                .collectList()
+                .flatMap(all -> conversations
+                        .partOf(resident, reader.visibility())
+                        .map(part -> all.stream()
+                                .filter(each -> part.messages().test(each.id()))
+                                .toList())
+                        .map(shown -> new Row(
+                                entry,
+                                shown,
+                                shown.size() < all.size()
+                                        ? "unseen-words"
+                                        : all.size() > MAX_MESSAGES ? "many-words" : "")));
     }
 
     /** Completes the conversations that still are as the preview has shown them. */
@@ -98,12 +105,11 @@ class BulkConversations {
     private Mono<Row> complete(StaffUser user, Row row, ServerWebExchange exchange) {
         ResidentId resident = new ResidentId(row.entry.residentId());
         long seen = row.entry.lastMessageId();
-        Mono<Void> done =
-                switch (row.entry.reason()) {
-                    case HOME_VISIT -> completion.completeHomeVisits(user, resident, seen);
-                    case MENTIONED -> completion.completeMentions(user, resident);
-                    default -> completion.completeConversation(user, resident, seen);
-                };
+        Mono<Void> done = switch (row.entry.reason()) {
+            case HOME_VISIT -> completion.completeHomeVisits(user, resident, seen);
+            case MENTIONED -> completion.completeMentions(user, resident);
+            default -> completion.completeConversation(user, resident, seen);
+        };
         return done.then(audit.record(AuditLog.Action.DONE, user.id(), String.valueOf(resident.value()), "", exchange))
                 .thenReturn(row)
                 .onErrorResume(ValidationException.class, rejected -> Mono.just(row.because(rejected.code())));

@@ -42,9 +42,10 @@ class ComplaintController implements TicketPageSection {
                         form.user().id()))
                 .as(actions::refreshPagesAfter)
                 .map(TicketController::redirectTo)
-                .doOnError(ValidationException.class, rejected -> new RejectedForm(
-                                number.toString(), "hand-over", form.value("note"))
-                        .saveTo(session));
+                .doOnError(
+                        ValidationException.class,
+                        rejected ->
+                                new RejectedForm(number.toString(), "hand-over", form.value("note")).saveTo(session));
     }
 
     @PostMapping("/inbox/tickets/{number}/bill")

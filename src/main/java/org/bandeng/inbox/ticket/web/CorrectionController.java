@@ -166,25 +166,30 @@ class CorrectionController {
 
     @GetMapping("/inbox/corrections")
     String page(@AuthenticationPrincipal StaffUser user, Model model) {
-        model.addAttribute("corrections", staff.names().flatMapMany(names -> places.directory()
-                .flatMapMany(directory -> staffCorrections
-                        .latest(MAX_CORRECTIONS)
-                        .filterWhen(correction ->
-                                access.canSeeTicket(user, correction.ticket().toString()))
-                        .map(correction -> new CorrectionRow(
-                                correction,
-                                correction.place() == null
-                                        ? corrections
-                                                .categories()
-                                                .getOrDefault(correction.category(), correction.category())
-                                        : directory.nameOf(correction.place()),
-                                names.getOrDefault(correction.staff(), ""),
-                                times.show(correction.learnedAt()),
-                                names.getOrDefault(correction.withdrawnBy(), ""))))));
+        model.addAttribute(
+                "corrections",
+                staff.names()
+                        .flatMapMany(names -> places.directory()
+                                .flatMapMany(directory -> staffCorrections
+                                        .latest(MAX_CORRECTIONS)
+                                        .filterWhen(correction -> access.canSeeTicket(
+                                                user, correction.ticket().toString()))
+                                        .map(correction -> new CorrectionRow(
+                                                correction,
+                                                correction.place() == null
+                                                        ? corrections
+                                                                .categories()
+                                                                .getOrDefault(
+                                                                        correction.category(), correction.category())
+                                                        : directory.nameOf(correction.place()),
+                                                names.getOrDefault(correction.staff(), ""),
+                                                times.show(correction.learnedAt()),
+                                                names.getOrDefault(correction.withdrawnBy(), ""))))));
         model.addAttribute("turns", learnedTurns.visibleTo(user))
-                .addAttribute("exportable", access.visibilityOf(user).map(visibility -> visibility
-                        .scope()
-                        .isUnrestricted()));
+                .addAttribute(
+                        "exportable",
+                        access.visibilityOf(user)
+                                .map(visibility -> visibility.scope().isUnrestricted()));
         return "inbox/corrections";
     }
 

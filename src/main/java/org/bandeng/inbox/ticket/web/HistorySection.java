@@ -45,9 +45,11 @@ class HistorySection implements TicketPageSection {
         model.addAttribute("names", names)
                 .addAttribute("assignee", names.mapNotNull(all -> all.get(ticket.assignee())))
                 .addAttribute("steps", history.zipWith(names, this::steps))
-                .addAttribute("undo", history.map(events -> UndoPolicy.undoableEvent(user, events, times.now())
-                        .map(event -> event.action().code())
-                        .orElse("")))
+                .addAttribute(
+                        "undo",
+                        history.map(events -> UndoPolicy.undoableEvent(user, events, times.now())
+                                .map(event -> event.action().code())
+                                .orElse("")))
                 .addAttribute(
                         "trade",
                         history.filter(any -> user.mayChangeShared(visibility.scope()))

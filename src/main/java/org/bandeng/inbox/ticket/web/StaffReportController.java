@@ -167,18 +167,19 @@ class StaffReportController {
     /** Opens a ticket on behalf of a resident who reported the problem to staff. */
     @PostMapping("/inbox/residents/{id}/tickets")
     Mono<String> openFor(@PathVariable long id, Form form, Model model) {
-        return checkUrgency(form, model).flatMap(urgent -> residents
-                .find(new ResidentId(id))
-                .map(resident -> Optional.ofNullable(resident.home()))
-                .defaultIfEmpty(Optional.empty())
-                .flatMap(home -> open(
-                        form,
-                        form.optional("place", MAX_TEXT_LENGTH),
-                        urgent,
-                        Mono.just(new ResidentId(id)),
-                        // Nobody would ask an alarm's writer whether their home's estate is right.
-                        urgent ? null : home.orElse(null),
-                        null)));
+        return checkUrgency(form, model)
+                .flatMap(urgent -> residents
+                        .find(new ResidentId(id))
+                        .map(resident -> Optional.ofNullable(resident.home()))
+                        .defaultIfEmpty(Optional.empty())
+                        .flatMap(home -> open(
+                                form,
+                                form.optional("place", MAX_TEXT_LENGTH),
+                                urgent,
+                                Mono.just(new ResidentId(id)),
+                                // Nobody would ask an alarm's writer whether their home's estate is right.
+                                urgent ? null : home.orElse(null),
+                                null)));
     }
 
     private Mono<String> open(

@@ -76,8 +76,9 @@ class TicketActionController {
                         : change(ticket, action, form))
                 .as(ticketActions::refreshPagesAfter)
                 .map(TicketController::redirectTo)
-                .doOnError(ValidationException.class, rejected -> new RejectedForm(number.toString(), code, note)
-                        .saveTo(session));
+                .doOnError(
+                        ValidationException.class,
+                        rejected -> new RejectedForm(number.toString(), code, note).saveTo(session));
     }
 
     /** Sends a progress update to the reporters. It has its own URL, so no form field can make a private note public. */

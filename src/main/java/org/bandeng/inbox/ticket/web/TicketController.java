@@ -66,10 +66,11 @@ class TicketController {
 
     /** Finds the proposed merge target, if the user may see it. */
     private Mono<Ticket> mergeTarget(StaffUser user, String number) {
-        return access.visibilityOf(user).flatMap(visibility -> Mono.justOrEmpty(TicketNumber.parse(number))
-                .flatMap(tickets::byNumber)
-                .filter(visibility::covers)
-                .map(visibility::mask));
+        return access.visibilityOf(user)
+                .flatMap(visibility -> Mono.justOrEmpty(TicketNumber.parse(number))
+                        .flatMap(tickets::byNumber)
+                        .filter(visibility::covers)
+                        .map(visibility::mask));
     }
 
     private Mono<Ticket> ticket(TicketNumber number) {

@@ -59,15 +59,17 @@ class TicketRelationController {
 
     @PostMapping("/merge")
     Mono<String> merge(@PathVariable TicketNumber number, Form form) {
-        return other(form).flatMap(into -> tickets.byNumber(number)
-                // Nobody is asked to confirm a merge that will be refused.
-                .flatMap(ticket -> isAlike(ticket, into) || form.has("sure") || isRefused(ticket, into)
-                        ? showAfter(relations.merge(
-                                number,
-                                form.number("version"),
-                                into.number(),
-                                form.user().id()))
-                        : Mono.just(TicketController.redirectTo(ticket) + "?problem=unlike&other=" + into.number())));
+        return other(form)
+                .flatMap(into -> tickets.byNumber(number)
+                        // Nobody is asked to confirm a merge that will be refused.
+                        .flatMap(ticket -> isAlike(ticket, into) || form.has("sure") || isRefused(ticket, into)
+                                ? showAfter(relations.merge(
+                                        number,
+                                        form.number("version"),
+                                        into.number(),
+                                        form.user().id()))
+                                : Mono.just(TicketController.redirectTo(ticket) + "?problem=unlike&other="
+                                        + into.number())));
     }
 
     @PostMapping("/unmerge")

@@ -42,10 +42,13 @@ class UndoController {
     @PostMapping("/inbox/tickets/{number}/undo")
     Mono<String> undo(@AuthenticationPrincipal StaffUser user, @PathVariable TicketNumber number) {
         return tickets.byNumber(number)
-                .flatMap(ticket -> tickets.history(ticket).collectList().flatMap(history -> Mono.justOrEmpty(
-                                UndoPolicy.undoableEvent(user, history, times.now()))
-                        .flatMap(event -> revert(
-                                user, event, history.get(history.size() - 2).ticket()))))
+                .flatMap(ticket -> tickets.history(ticket)
+                        .collectList()
+                        .flatMap(history -> Mono.justOrEmpty(UndoPolicy.undoableEvent(user, history, times.now()))
+                                .flatMap(event -> revert(
+                                        user,
+                                        event,
+                                        history.get(history.size() - 2).ticket()))))
                 .map(TicketController::redirectTo)
                 .switchIfEmpty(ValidationException.error("changed"));
     }

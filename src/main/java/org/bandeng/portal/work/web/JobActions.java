@@ -208,10 +208,12 @@ class JobActions {
     }
 
     private Appointment chosenTime(Request request) {
-        return parse(request.field("hours"), time -> LocalDate.parse(request.field("day"))
-                .atTime(LocalTime.parse(time))
-                .atZone(clock.getZone())
-                .toInstant());
+        return parse(
+                request.field("hours"),
+                time -> LocalDate.parse(request.field("day"))
+                        .atTime(LocalTime.parse(time))
+                        .atZone(clock.getZone())
+                        .toInstant());
     }
 
     /** Reads START/END, or one moment. */

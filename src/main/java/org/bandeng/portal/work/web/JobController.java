@@ -152,9 +152,10 @@ class JobController {
     }
 
     private Mono<WorkLinkService.Holder> find(String token, String number) {
-        return links.verify(token).flatMap(holder -> Mono.justOrEmpty(TicketNumber.parse(number))
-                .flatMap(wanted -> links.ticketOf(holder, wanted))
-                .map(ticket -> new WorkLinkService.Holder(holder.member(), ticket)));
+        return links.verify(token)
+                .flatMap(holder -> Mono.justOrEmpty(TicketNumber.parse(number))
+                        .flatMap(wanted -> links.ticketOf(holder, wanted))
+                        .map(ticket -> new WorkLinkService.Holder(holder.member(), ticket)));
     }
 
     private Mono<String> show(String token, WorkLinkService.Holder holder, ServerWebExchange exchange, Model model) {

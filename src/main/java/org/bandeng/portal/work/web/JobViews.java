@@ -132,13 +132,14 @@ class JobViews {
 
     /** An outside party's answer is private, but an assignee without a login can read it only here. */
     private Mono<List<JobView.Remark>> remarksOf(Ticket ticket) {
-        return staff.names().flatMap(names -> tickets.withDuplicates(ticket)
-                .concatMap(each -> tickets.history(each)
-                        .filter(event -> !event.note().isBlank() && (isRemark(event) || isOutsideAnswer(event)))
-                        .takeLast(MOST_REMARKS)
-                        .map(event -> remark(event, names))
-                        .startWith(each.equals(ticket) ? List.of() : List.of(reportOf(each))))
-                .collectList());
+        return staff.names()
+                .flatMap(names -> tickets.withDuplicates(ticket)
+                        .concatMap(each -> tickets.history(each)
+                                .filter(event -> !event.note().isBlank() && (isRemark(event) || isOutsideAnswer(event)))
+                                .takeLast(MOST_REMARKS)
+                                .map(event -> remark(event, names))
+                                .startWith(each.equals(ticket) ? List.of() : List.of(reportOf(each))))
+                        .collectList());
     }
 
     private JobView.Remark reportOf(Ticket duplicate) {

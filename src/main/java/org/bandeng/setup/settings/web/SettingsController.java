@@ -67,14 +67,17 @@ class SettingsController {
     }
 
     private Mono<String> page(SettingsForm settings, long version, Locale language, Model model) {
-        return settings.text().flatMap(present -> versions.findByFile(settings.file, VERSIONS)
-                .filter(each -> each.id() == version)
-                .next()
-                .map(DialogVersionRepository.Version::content)
-                .doOnNext(earlier -> model.addAttribute("changes", changes(settings, present, earlier, language)))
-                .defaultIfEmpty(present)
-                .doOnNext(text -> model.addAttribute("warnings", settings.warnings(text)))
-                .map(text -> show(settings, settings.read(text), DialogFiles.revision(present), language, model)));
+        return settings.text()
+                .flatMap(present -> versions.findByFile(settings.file, VERSIONS)
+                        .filter(each -> each.id() == version)
+                        .next()
+                        .map(DialogVersionRepository.Version::content)
+                        .doOnNext(
+                                earlier -> model.addAttribute("changes", changes(settings, present, earlier, language)))
+                        .defaultIfEmpty(present)
+                        .doOnNext(text -> model.addAttribute("warnings", settings.warnings(text)))
+                        .map(text ->
+                                show(settings, settings.read(text), DialogFiles.revision(present), language, model)));
     }
 
     /** Previews the submitted form, or saves it if it has the field {@code save}. */

@@ -127,8 +127,12 @@ class VolunteerCommands implements ChatFeature {
 
     /** The common fallback: the assignee gets the words, and the volunteer says with one word whether the job is done. */
     private Mono<Notice> noteOnTask(Arguments said, MessageContext context) {
-        return about(said, context, (ticket, own) -> note(ticket, own, said)
-                .map(noted -> own.status() == TAKEN ? VolunteerService.task("volunteer-task-noted", ticket) : noted));
+        return about(
+                said,
+                context,
+                (ticket, own) -> note(ticket, own, said)
+                        .map(noted ->
+                                own.status() == TAKEN ? VolunteerService.task("volunteer-task-noted", ticket) : noted));
     }
 
     /** Words that do not plainly agree reach the assignee, and the request stays open. */
@@ -140,10 +144,11 @@ class VolunteerCommands implements ChatFeature {
             return Agreement.isIn(said.words()) && !context.isQuestion(said.words())
                     ? answer(ticket, own, new Arguments(said.number(), "1", ""))
                             .delayUntil(taken -> noteAfterTaking(ticket, said, context))
-                    : note(ticket, own, said).map(noted -> Notice.of("volunteer-asked-again")
-                            .asConfidential()
-                            .asking(Objects.requireNonNull(
-                                    VolunteerService.request(ticket).question())));
+                    : note(ticket, own, said)
+                            .map(noted -> Notice.of("volunteer-asked-again")
+                                    .asConfidential()
+                                    .asking(Objects.requireNonNull(
+                                            VolunteerService.request(ticket).question())));
         });
     }
 

@@ -37,10 +37,14 @@ class VolunteerController implements TicketPanel {
 
     @GetMapping("/inbox/volunteers")
     String list(Form form, Model model) {
-        model.addAttribute("rows", volunteers.all(form.scope()).concatMap(each -> volunteers
-                .assignmentsOf(each.residentId())
-                .collectList()
-                .map(all -> new Row(each, all))));
+        model.addAttribute(
+                "rows",
+                volunteers
+                        .all(form.scope())
+                        .concatMap(each -> volunteers
+                                .assignmentsOf(each.residentId())
+                                .collectList()
+                                .map(all -> new Row(each, all))));
         return "volunteer/list";
     }
 

@@ -78,9 +78,10 @@ abstract class PhoneStories {
                 .save(Map.of(WeComApp.CORP_ID, "", WeComApp.AGENT_ID, "", WeComApp.SECRET, ""))
                 .block();
         colleagues.forEach(id -> staff.deactivate(id).block());
-        opened.stream().filter(number -> ticket(number).status().isOpen()).forEach(number -> service.change(
-                        number, TicketCommand.of(TicketAction.WITHDRAW, dispatcher, "测试结束"))
-                .block());
+        opened.stream()
+                .filter(number -> ticket(number).status().isOpen())
+                .forEach(number -> service.change(number, TicketCommand.of(TicketAction.WITHDRAW, dispatcher, "测试结束"))
+                        .block());
     }
 
     void weComAnswers(String api, String errcodeAndMore) {

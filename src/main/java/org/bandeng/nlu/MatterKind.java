@@ -65,6 +65,11 @@ public enum MatterKind {
         return of(text, analyses, SURE);
     }
 
+    /** Returns the kind of a remark on a rating. Criticism was asked for, so a doubtful one stays with its rating. */
+    public static MatterKind ofRemark(String text, TextAnalyses analyses) {
+        return of(text, analyses, LIKELY);
+    }
+
     private static MatterKind of(String text, TextAnalyses analyses, double toKeepPrivate) {
         String words = Excerpt.start(text, MAX_LENGTH);
         if (analyses.isEnglish()

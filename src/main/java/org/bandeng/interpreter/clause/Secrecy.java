@@ -70,6 +70,14 @@ public final class Secrecy {
         return kindOf(words).isPrivate();
     }
 
+    /** 师傅态度很差 is what a rating is for. */
+    public static boolean isPlainRemark(Clause words) {
+        Message message = words.message();
+        return words.parts().size() == 1
+                && !MatterKind.ofRemark(message.reader().mask(words.text()), message.analyses())
+                        .isPrivate();
+    }
+
     /** Returns whether the words are too private for a ticket of this category. */
     public static boolean isKeptFrom(Clause words, String category) {
         return kindOf(words).overrules(category);

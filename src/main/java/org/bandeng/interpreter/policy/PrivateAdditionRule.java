@@ -171,6 +171,7 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
     /** The company reads the remark on a rating. Having been asked, many tell only then what its repairer has done. */
     private boolean isRemark() {
         return situation.isAskedBy("survey")
+                && !Secrecy.isPlainRemark(said)
                 && situation.isAsking(OpenQuestion.OfDialog::isForText)
                 && situation.reported().stream()
                         .filter(KnownTicket::rated)

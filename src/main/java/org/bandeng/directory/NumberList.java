@@ -31,7 +31,7 @@ public final class NumberList {
             }
             numbers.addAll(range);
         }
-        return numbers;
+        return List.copyOf(numbers);
     }
 
     /** Returns the numbers or letters from one to the other; empty if they make no range. */

@@ -70,7 +70,7 @@ public record KnownTicket(
     public static final Duration REPLY_WINDOW = Duration.ofDays(2);
 
     public static final Comparator<KnownTicket> OLDEST_FIRST =
-            Comparator.comparing((KnownTicket ticket) -> ticket.number.length()).thenComparing(KnownTicket::number);
+            Comparator.comparingInt((KnownTicket ticket) -> ticket.number.length()).thenComparing(KnownTicket::number);
 
     private static final int SHOWN_WORDS = 17;
 

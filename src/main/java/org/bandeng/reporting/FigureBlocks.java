@@ -251,7 +251,7 @@ record FigureBlocks(ReportWording words) {
     /** Returns the buildings with the most new tickets, the busiest first. */
     static List<Place> busiest(Figures figures, int limit) {
         return figures.buildings().entrySet().stream()
-                .sorted(Comparator.comparing((Map.Entry<Place, Group> each) ->
+                .sorted(Comparator.comparingLong((Map.Entry<Place, Group> each) ->
                                 -each.getValue().count(Figure.OPENED))
                         .thenComparing(each -> each.getKey().fullName(), NaturalOrder::compare))
                 .limit(limit)

@@ -66,12 +66,12 @@ public class FiguresService {
     private static final Set<Figure> TOTAL =
             only(figure -> WORK.contains(figure) || figure.isAboutNow() || figure.countsSurveys());
 
-    private static final Comparator<Group> BUSIEST_FIRST = Comparator.comparing(
+    private static final Comparator<Group> BUSIEST_FIRST = Comparator.comparingLong(
                     (Group group) -> -group.count(Figure.OPENED))
-            .thenComparing(group -> -group.count(Figure.FINISHED))
+            .thenComparingLong(group -> -group.count(Figure.FINISHED))
             .thenComparing(Group::name, NaturalOrder::compare);
 
-    private static final Comparator<Group> LATEST_FIRST = Comparator.comparing(
+    private static final Comparator<Group> LATEST_FIRST = Comparator.comparingLong(
                     (Group group) -> -group.count(Figure.MISSED))
             .thenComparing(
                     group -> Objects.requireNonNullElse(group.totals().time(Figure.OWN_UNTIL_RESOLVED), Duration.ZERO)

@@ -61,7 +61,7 @@ record ReportTickets(
                                 .add(each)));
         return problems.entrySet().stream()
                 .filter(problem -> problem.getValue().size() > 1)
-                .sorted(Comparator.comparing(problem -> -problem.getValue().size()))
+                .sorted(Comparator.comparingInt(problem -> -problem.getValue().size()))
                 .limit(MAX_REPEATED)
                 .toList();
     }

@@ -111,7 +111,7 @@ public record TemplateGroup(String name, List<Definition> entries) {
         fields.forEach(
                 (key, kind) -> take(sources, key, kind, source -> textOf(source).equals(wanted.get(key))));
         fields.entrySet().stream()
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                         field -> wanted.containsKey(field.getKey()) ? 2 : field.getValue() == Kind.THING ? 1 : 0))
                 .forEach(field -> take(
                         sources,

@@ -96,7 +96,7 @@ final class TableFinder {
         int best = IntStream.range(0, Math.min(rows.size(), HEADER_WITHIN))
                 .boxed()
                 .max(Comparator.<Integer>comparingLong(at -> knownCells(rows.get(at)))
-                        .thenComparing(at -> knownCells(rows.get(at)) > 1
+                        .thenComparingInt(at -> knownCells(rows.get(at)) > 1
                                 ? 0
                                 : rows.get(at).texts().size()))
                 .orElseThrow();

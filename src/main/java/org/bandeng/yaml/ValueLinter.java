@@ -18,8 +18,6 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 /** Finds unquoted values that YAML cuts short or fails to split. A value in quotation marks is meant as it stands. */
 final class ValueLinter {
 
-    private static final String CUT =
-            "residents would not see what follows \"#\" after \"%s\"; put the text in plain quotation marks";
     private static final String ONE_WORD =
             "\"%s\" counts as one word; write a list as [a, b] with English commas and brackets";
     private static final String ONE_ENTRY = "\"%s\" counts as one word; separate the words of this list with \"/\"";
@@ -98,7 +96,7 @@ final class ValueLinter {
                 || (rest.startsWith(" #")
                         && UNFINISHED.matcher(value.getValue()).matches())) {
             found.add(new Problem(
-                    name, end.getLine() + 1, end.getColumn() + 1 + rest.indexOf('#'), CUT.formatted(value.getValue())));
+                    name, end.getLine() + 1, end.getColumn() + 1 + rest.indexOf('#'), "residents would not see what follows \"#\" after \"%s\"; put the text in plain quotation marks".formatted(value.getValue())));
         }
     }
 

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag(Tags.SLOW)
 class SecondMatterPlaceTest {
 
-    private static final String TICKET = "{'ref':'t1','script':'%s','words':'%s','place':'%s','told':'2m'}";
     private static final String LAMP = one("lighting", "楼道灯坏了", "3号楼2单元");
 
     @ParameterizedTest
@@ -133,7 +132,7 @@ class SecondMatterPlaceTest {
     }
 
     private static String one(String script, String report, String place) {
-        return "'tickets':[" + TICKET.formatted(script, report, place) + "]";
+        return "'tickets':[" + "{'ref':'t1','script':'%s','words':'%s','place':'%s','told':'2m'}".formatted(script, report, place) + "]";
     }
 
     private static Decision decide(ForcedReadings forced, Label... labels) {

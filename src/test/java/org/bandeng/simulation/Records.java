@@ -25,9 +25,6 @@ final class Records {
             from ticket t left join place p on p.id = t.place_id left join place building on building.id = p.parent_id
             left join place compound on compound.id = building.parent_id order by t.id""";
 
-    private static final String MESSAGES = """
-            select m.id, m.resident_id, m.ticket_id, m.notice, m.content, m.facts::text, d.important, m.created_at
-            from message m left join delivery d on d.message_id = m.id where m.direction = 'out' and %s order by m.id""";
 
     private final JdbcTemplate database;
     private final SimulatedClock clock;
@@ -109,7 +106,9 @@ final class Records {
 
     private List<SentMessage> messages(String condition, Object... values) {
         return database.query(
-                MESSAGES.formatted(condition),
+                """
+            select m.id, m.resident_id, m.ticket_id, m.notice, m.content, m.facts::text, d.important, m.created_at
+            from message m left join delivery d on d.message_id = m.id where m.direction = 'out' and %s order by m.id""".formatted(condition),
                 (row, index) -> new SentMessage(
                         row.getLong("id"),
                         row.getLong("resident_id"),

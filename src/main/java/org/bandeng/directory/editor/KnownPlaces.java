@@ -87,7 +87,7 @@ public final class KnownPlaces {
                 keys.add(outer + keyOf(kind, name));
                 formerNames.forEach(former -> keys.add(outer + keyOf(kind, former)));
             }
-            return keys;
+            return List.copyOf(keys);
         }
 
         public String fullName() {

@@ -21,7 +21,7 @@ public record DirectoryChange(boolean ofPerson, List<String> before, List<String
     static List<DirectoryChange> between(DirectoryRows before, DirectoryRows after) {
         List<DirectoryChange> changes = new ArrayList<>(between(false, placesByPath(before), placesByPath(after)));
         changes.addAll(between(true, postsByKey(before), postsByKey(after)));
-        changes.sort(Comparator.comparing(change -> change.after.isEmpty() ? 0 : change.before.isEmpty() ? 2 : 1));
+        changes.sort(Comparator.comparingInt(change -> change.after.isEmpty() ? 0 : change.before.isEmpty() ? 2 : 1));
         return changes;
     }
 

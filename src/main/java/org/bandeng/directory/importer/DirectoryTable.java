@@ -195,7 +195,7 @@ final class DirectoryTable {
                 }
             }
         }
-        return rows;
+        return List.copyOf(rows);
     }
 
     private boolean reportColumns() {

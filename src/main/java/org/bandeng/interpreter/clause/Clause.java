@@ -146,10 +146,8 @@ public record Clause(
     /** Returns what it says about the place of a ticket. The ticket's number looks like a room. */
     public Optional<PlaceChange> placeChange(KnownTicket ticket) {
         String number = "(?<![0-9元楼层] ?)" + Pattern.quote(ticket.number()) + "(?![0-9室])";
-        return once(
-                ticket,
-                () -> PlaceChangeReader.of(message.reader(), ticket)
-                        .read(message.forPlaces(text).replaceAll(number, " ")));
+        Supplier<String> words = () -> message.forPlaces(text).replaceAll(number, " ");
+        return once(ticket, () -> PlaceChangeReader.of(message.reader(), ticket).read(words.get()));
     }
 
     /** Returns what it says about the place of the unfinished report. */
@@ -383,11 +381,8 @@ public record Clause(
     /** Returns the row that it names of the office's list of problems that cannot wait. */
     public Optional<TodayList.Match> today() {
         MessageReader reader = message.reader();
-        return once(
-                "today",
-                () -> reader.understanding()
-                        .todayList()
-                        .find(reader.mask(text), reader.now().toLocalDate(), message.analyses()));
+        TodayList list = reader.understanding().todayList();
+        return once("today", () -> list.find(reader.mask(text), reader.now().toLocalDate(), message.analyses()));
     }
 
     public DeadlineProtest protest() {

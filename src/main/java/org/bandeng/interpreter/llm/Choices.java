@@ -30,7 +30,7 @@ final class Choices {
         this.situation = situation;
         this.tickets = situation.reported().stream()
                 .sorted(Comparator.comparing(KnownTicket::told)
-                        .thenComparing(ticket -> -ticket.number().length())
+                        .thenComparingInt(ticket -> -ticket.number().length())
                         .thenComparing(KnownTicket::number, Comparator.reverseOrder()))
                 .toList();
         this.labels = ordered(learned.labeller().offered(situation, true), ALARM, ASIDE);

@@ -182,7 +182,7 @@ record SubjectRule(Turn turn, Situation situation, Clause said, Decision decisio
             attempts.add(Decision.of(new GeneralCommand.AnswerIfKnown(said.text())));
         }
         attempts.add(Decision.of(GeneralCommand.Feature.about(asked, GeneralCommand.Feature.NOTE, said.text())));
-        return attempts;
+        return List.copyOf(attempts);
     }
 
     private boolean mayBeDanger() {

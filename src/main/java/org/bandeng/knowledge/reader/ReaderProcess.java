@@ -55,7 +55,7 @@ public final class ReaderProcess {
 
     static DocumentText read(byte[] file) {
         Process process = start();
-        var unused = process.onExit()
+        var _ = process.onExit()
                 .orTimeout(TIME_LIMIT.toSeconds(), TimeUnit.SECONDS)
                 .exceptionally(late -> process.destroyForcibly());
         try {

@@ -69,7 +69,7 @@ final class RowAlignment {
         List<String> whole = new ArrayList<>(header);
         String outer = whole.remove(prices[0]);
         whole.addAll(prices[0], names.stream().map(name -> outer + " " + name).toList());
-        return whole;
+        return List.copyOf(whole);
     }
 
     /** Returns whether a row without figures names columns, because the next has more prices than the header. */

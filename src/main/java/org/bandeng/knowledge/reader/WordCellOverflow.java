@@ -40,7 +40,7 @@ final class WordCellOverflow {
                 }
             }
         }
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     /** Text in a cell without a fixed width is taken not to wrap. */

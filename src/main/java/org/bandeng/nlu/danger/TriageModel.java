@@ -1,5 +1,6 @@
 package org.bandeng.nlu.danger;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,7 @@ public final class TriageModel {
                 * Math.pow(byCharacters.getOrDefault(label, 0.0), CHARACTER_WEIGHT));
         double sum = pooled.values().stream().mapToDouble(Double::doubleValue).sum();
         pooled.replaceAll((label, share) -> share / sum);
-        return pooled;
+        return Collections.unmodifiableMap(pooled);
     }
 
     /** Returns the probability that the text says that somebody is hurt or unwell. */

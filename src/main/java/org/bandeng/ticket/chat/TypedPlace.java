@@ -26,7 +26,11 @@ public record TypedPlace(@Nullable PlaceId id, String text) {
     /** Signs that are only another way to write an address. */
     private static final String SPELLING = "号楼栋幢座单元室层房零一二两三四五六七八九十";
 
-    /** @param near a place in the estate that is meant unless the words say otherwise; null if nothing points to one */
+    /**
+     * Reads what was typed into a form's field for the place.
+     *
+     * @param near a place in the estate that is meant unless the words say otherwise; null if nothing points to one
+     */
     public static TypedPlace read(String typed, DialogRelease release, PlaceDirectory directory, @Nullable Place near) {
         return directory.places().stream()
                 .filter(place -> place.fullName().equals(typed))

@@ -35,16 +35,16 @@ class ReachabilityTest {
 
     @Test
     void aConstantConditionAfterAFunctionIsReported() {
-        String steps = "[{ when: '%s', then: [{ say: 车库 }] }, { when: hour < 0, then: [{ say: 早 }] }, { say: 好 }]";
+        String steps = "[{ when: '%s', then: [{ say: 车库 }] }, { when: hour < 0, then: [{ say: 早 }] }, { say: 好 }]".formatted(GARAGE);
 
-        assertThat(findings(steps.formatted(GARAGE))).singleElement().asString().contains("never holds: hour < 0");
+        assertThat(findings(steps)).singleElement().asString().contains("never holds: hour < 0");
     }
 
     @Test
     void aStepAfterTheEndIsReportedUnderAFunction() {
-        String steps = "[{ when: '%s', then: [{ say: 车库 }, { end: }, { say: 再见 }] }, { say: 好 }]";
+        String steps = "[{ when: '%s', then: [{ say: 车库 }, { end: }, { say: 再见 }] }, { say: 好 }]".formatted(GARAGE);
 
-        assertThat(findings(steps.formatted(GARAGE))).singleElement().asString().contains("never reached");
+        assertThat(findings(steps)).singleElement().asString().contains("never reached");
     }
 
     @Test

@@ -110,7 +110,7 @@ public final class BandengCommand implements Callable<Integer> {
                 .addSubcommand(new AccountCommands.MenuCommands(startup, out))
                 .addSubcommand(new AccountCommands.QrCommands(startup, out));
         line.getCommandSpec().version("Bandeng " + implementationVersion() + commit());
-        PrintWriter writer = CommandLineErrors.writerFor(out);
+        PrintWriter writer = new PrintWriter(out, true, out.charset());
         return line.setOut(writer)
                 .setErr(writer)
                 .setUsageHelpWidth(HELP_WIDTH)

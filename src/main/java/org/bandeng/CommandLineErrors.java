@@ -1,8 +1,6 @@
 package org.bandeng;
 
-import java.io.PrintStream;
 import java.io.PrintWriter;
-import java.io.Writer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -17,26 +15,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Reports a wrong command line: the mistake, the name that was probably meant, and how the command is used. */
 final class CommandLineErrors implements IParameterExceptionHandler {
-
-    /** Keeps the stream's own encoding, which Java 17 does not reveal. */
-    static PrintWriter writerFor(PrintStream out) {
-        return new PrintWriter(new Writer() {
-            @Override
-            public void write(char[] characters, int offset, int length) {
-                out.print(new String(characters, offset, length));
-            }
-
-            @Override
-            public void flush() {
-                out.flush();
-            }
-
-            @Override
-            public void close() {
-                out.flush();
-            }
-        });
-    }
 
     @Override
     public int handleParseException(ParameterException mistake, String[] arguments) {

@@ -69,8 +69,9 @@ public record KnownTicket(
     /** For this long, words that name no ticket may answer the last message about it. */
     public static final Duration REPLY_WINDOW = Duration.ofDays(2);
 
-    public static final Comparator<KnownTicket> OLDEST_FIRST =
-            Comparator.comparingInt((KnownTicket ticket) -> ticket.number.length()).thenComparing(KnownTicket::number);
+    public static final Comparator<KnownTicket> OLDEST_FIRST = Comparator.comparingInt(
+                    (KnownTicket ticket) -> ticket.number.length())
+            .thenComparing(KnownTicket::number);
 
     private static final int SHOWN_WORDS = 17;
 

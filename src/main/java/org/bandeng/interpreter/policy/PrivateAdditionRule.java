@@ -34,7 +34,7 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
         }
         return Secrecy.scriptFor(said)
                 .filter(script -> (addsToDraft() || addsToTicket(script) || isRemark()) && !isNeededForRepair())
-                .filter(any -> !accusesNeighbour())
+                .filter(_ -> !accusesNeighbour())
                 .map(this::apart)
                 .orElseGet(this::withFailedRepair);
     }
@@ -82,22 +82,22 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
 
     private Stream<Command> withoutPrivateWords(Command command) {
         Input.Words none = Input.Words.of("");
-        // The question for a missing score would hold the private ticket up.
-        if (command instanceof FollowUpCommand.Rate rate && rate.score() > 0) {
-            return Stream.of(new FollowUpCommand.Rate(rate.ticket(), rate.score(), rate.stated(), "", none));
-        }
-        if (command instanceof FollowUpCommand.NotFixed doubt && !admitsRepair()) {
-            boolean plain = said.parts().size() > 1 && !Secrecy.isPrivate(said.first());
-            boolean sure = doubt.sure() || said.parts().stream().anyMatch(part -> part.isListed("not-fixed"));
-            return Stream.of(new FollowUpCommand.NotFixed(
-                    doubt.ticket(), sure, plain ? said.first().words() : none));
-        }
-        if (command instanceof FollowUpCommand.Comment comment && isOwnDetail(comment)) {
-            return Stream.of(comment);
-        }
-        return command instanceof FollowUpCommand.Urge urge
-                ? Stream.of(new FollowUpCommand.Urge(urge.ticket(), none))
-                : Stream.empty();
+        return switch (command) {
+            // The question for a missing score would hold the private ticket up.
+            case FollowUpCommand.Rate rate
+            when rate.score() > 0 ->
+                Stream.of(new FollowUpCommand.Rate(rate.ticket(), rate.score(), rate.stated(), "", none));
+            case FollowUpCommand.NotFixed doubt
+            when !admitsRepair() -> {
+                boolean plain = said.parts().size() > 1 && !Secrecy.isPrivate(said.first());
+                boolean sure = doubt.sure() || said.parts().stream().anyMatch(part -> part.isListed("not-fixed"));
+                yield Stream.of(new FollowUpCommand.NotFixed(
+                        doubt.ticket(), sure, plain ? said.first().words() : none));
+            }
+            case FollowUpCommand.Comment comment when isOwnDetail(comment) -> Stream.of(comment);
+            case FollowUpCommand.Urge urge -> Stream.of(new FollowUpCommand.Urge(urge.ticket(), none));
+            default -> Stream.empty();
+        };
     }
 
     /** A message may have been cut in two. Half of an accusation would show who has made it. */
@@ -138,7 +138,7 @@ record PrivateAdditionRule(Turn turn, Situation situation, Clause said, Decision
 
     /** An illness may be why a fault matters, the reason for a hurry, or a part of an answer. */
     private boolean explainsRepair() {
-        Clause last = said.parts().get(said.parts().size() - 1);
+        Clause last = said.parts().getLast();
         boolean hurries = decision.has(FollowUpCommand.Urge.class)
                 || (last.has(Cue.HURRY) && !last.isQuestion() && !Secrecy.isPrivate(last));
         boolean answers = turn.subject() instanceof Subject.OfTicket about

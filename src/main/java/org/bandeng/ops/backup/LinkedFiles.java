@@ -79,11 +79,7 @@ final class LinkedFiles {
         if (Files.exists(file)) {
             return file.toRealPath();
         }
-        Path folder = file.toAbsolutePath().resolveSibling("");
-        // Early updates of Java 17 refuse to create a folder that exists as a link.
-        if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder);
-        }
+        Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
         return file;
     }
 }

@@ -1,7 +1,7 @@
 # syntax=docker/dockerfile:1
 # Build from the repository root: docker build -f docker/Dockerfile -t bandeng .
 
-FROM maven:3.9-eclipse-temurin-17 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY pom.xml ./
 COPY .mvn .mvn
@@ -10,7 +10,7 @@ COPY dialogs dialogs
 COPY docs/zh docs/zh
 RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -Dmaven.test.skip package
 
-FROM eclipse-temurin:17-jre
+FROM eclipse-temurin:25-jre
 # heif-convert reads iPhone photos. Their decoder is a package of its own, which is not installed by default.
 RUN apt-get update && apt-get install -y --no-install-recommends libheif-examples libheif-plugin-libde265 \
     && rm -rf /var/lib/apt/lists/* \

@@ -24,7 +24,12 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - name: Install Maven 3.10
+        working-directory: ${{ runner.temp }}
+        run: |
+          mvn -B -ntp dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=.
+          echo "$PWD/apache-maven-3.10.3/bin" >> "$GITHUB_PATH"
       - run: bin/release
       # A tag that differs from the version in pom.xml finds no archive, and fails here.
       - name: Attach the archive to the tag's release

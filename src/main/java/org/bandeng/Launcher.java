@@ -10,7 +10,7 @@ import java.nio.charset.Charset;
  */
 public final class Launcher {
 
-    private static final int NEEDED = 17;
+    private static final int NEEDED = 25;
 
     private Launcher() {}
 

@@ -96,7 +96,11 @@ final class ValueLinter {
                 || (rest.startsWith(" #")
                         && UNFINISHED.matcher(value.getValue()).matches())) {
             found.add(new Problem(
-                    name, end.getLine() + 1, end.getColumn() + 1 + rest.indexOf('#'), "residents would not see what follows \"#\" after \"%s\"; put the text in plain quotation marks".formatted(value.getValue())));
+                    name,
+                    end.getLine() + 1,
+                    end.getColumn() + 1 + rest.indexOf('#'),
+                    "residents would not see what follows \"#\" after \"%s\"; put the text in plain quotation marks"
+                            .formatted(value.getValue())));
         }
     }
 

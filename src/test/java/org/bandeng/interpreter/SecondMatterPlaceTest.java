@@ -132,7 +132,9 @@ class SecondMatterPlaceTest {
     }
 
     private static String one(String script, String report, String place) {
-        return "'tickets':[" + "{'ref':'t1','script':'%s','words':'%s','place':'%s','told':'2m'}".formatted(script, report, place) + "]";
+        return "'tickets':["
+                + "{'ref':'t1','script':'%s','words':'%s','place':'%s','told':'2m'}".formatted(script, report, place)
+                + "]";
     }
 
     private static Decision decide(ForcedReadings forced, Label... labels) {

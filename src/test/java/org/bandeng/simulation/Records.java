@@ -25,7 +25,6 @@ final class Records {
             from ticket t left join place p on p.id = t.place_id left join place building on building.id = p.parent_id
             left join place compound on compound.id = building.parent_id order by t.id""";
 
-
     private final JdbcTemplate database;
     private final SimulatedClock clock;
     private final Map<Long, Person> byResident = new HashMap<>();

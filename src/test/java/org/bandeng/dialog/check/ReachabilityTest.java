@@ -35,7 +35,8 @@ class ReachabilityTest {
 
     @Test
     void aConstantConditionAfterAFunctionIsReported() {
-        String steps = "[{ when: '%s', then: [{ say: 车库 }] }, { when: hour < 0, then: [{ say: 早 }] }, { say: 好 }]".formatted(GARAGE);
+        String steps = "[{ when: '%s', then: [{ say: 车库 }] }, { when: hour < 0, then: [{ say: 早 }] }, { say: 好 }]"
+                .formatted(GARAGE);
 
         assertThat(findings(steps)).singleElement().asString().contains("never holds: hour < 0");
     }

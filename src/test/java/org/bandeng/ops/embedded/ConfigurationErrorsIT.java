@@ -175,10 +175,10 @@ class ConfigurationErrorsIT {
 
     @Test
     void anOldJava() throws IOException {
-        PackagedProgram program = PackagedProgram.launchOnJava("11");
+        PackagedProgram program = PackagedProgram.launchOnJava("17");
 
         assertThat(program.ended()).isEqualTo(WRONG_CONFIGURATION);
-        saysOnce(program.console(), "It needs Java 17 or newer, and this is Java 11");
+        saysOnce(program.console(), "It needs Java 25 or newer, and this is Java 17");
 
         // Bytes 6 and 7 of a class file are its version; 52 is that of Java 8.
         assertThat(Files.readAllBytes(Path.of("target/classes/org/bandeng/Launcher.class"))[7])

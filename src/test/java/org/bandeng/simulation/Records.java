@@ -106,8 +106,8 @@ final class Records {
     private List<SentMessage> messages(String condition, Object... values) {
         return database.query(
                 """
-            select m.id, m.resident_id, m.ticket_id, m.notice, m.content, m.facts::text, d.important, m.created_at
-            from message m left join delivery d on d.message_id = m.id where m.direction = 'out' and %s order by m.id""".formatted(condition),
+                select m.id, m.resident_id, m.ticket_id, m.notice, m.content, m.facts::text, d.important, m.created_at
+                from message m left join delivery d on d.message_id = m.id where m.direction = 'out' and %s order by m.id""".formatted(condition),
                 (row, index) -> new SentMessage(
                         row.getLong("id"),
                         row.getLong("resident_id"),

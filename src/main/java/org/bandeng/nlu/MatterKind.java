@@ -65,7 +65,7 @@ public enum MatterKind {
         return of(text, analyses, SURE);
     }
 
-    /** Returns the kind of a remark on a rating. Criticism was asked for, so a doubtful one stays with its rating. */
+    /** Returns the kind of a remark on a job, such as a rating. Criticism was asked for, so a doubtful one stays with the job. */
     public static MatterKind ofRemark(String text, TextAnalyses analyses) {
         return of(text, analyses, LIKELY);
     }

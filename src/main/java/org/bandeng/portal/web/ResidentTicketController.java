@@ -151,9 +151,9 @@ class ResidentTicketController {
         return changeWithRemark(
                 token,
                 WebComments.normalize(mark.words()),
-                ticket -> score == null || score < 1 || score > 5
+                (ticket, remark) -> score == null || score < 1 || score > 5
                         ? Mono.just("no-mark")
-                        : changes.rate(ticket, score, mark.words(), mark.version()));
+                        : changes.rate(ticket, score, remark, mark.version()));
     }
 
     @PostMapping("/r/t/{token}/check/fine")
@@ -177,6 +177,7 @@ class ResidentTicketController {
                         .flatMap(kept -> webReports
                                 .openIfEmergency(ticket, words, kept.id())
                                 .map(emergency -> redirectToTicket(links.token(emergency), "danger"))
+                                .switchIfEmpty(openIfPrivate(token, words, kept.id()))
                                 .switchIfEmpty(Mono.defer(
                                         () -> add(ticket, words, kept).map(said -> redirectToTicket(token, said))))))
                 .switchIfEmpty(Mono.fromSupplier(() -> redirectToTicket(token, "")));
@@ -225,8 +226,7 @@ class ResidentTicketController {
 
     @PostMapping("/r/t/{token}/withdraw")
     Mono<String> withdraw(@PathVariable String token, @ModelAttribute Withdrawal form) {
-        String why = WebComments.normalize(form.words());
-        return changeWithRemark(token, why, ticket -> changes.withdraw(ticket, why));
+        return changeWithRemark(token, WebComments.normalize(form.words()), changes::withdraw);
     }
 
     @PostMapping("/r/t/{token}/restore")
@@ -234,10 +234,20 @@ class ResidentTicketController {
         return changeTicket(token, changes::restore);
     }
 
-    /** The change is made even if the remark opens an emergency, whose page is then shown. */
-    private Mono<String> changeWithRemark(String token, String remark, Function<Ticket, Mono<String>> change) {
-        Mono<String> changed = Mono.defer(() -> changeTicket(token, change));
-        return openIfEmergency(token, remark).flatMap(changed::thenReturn).switchIfEmpty(changed);
+    /** The change is made even if the remark opens a ticket of its own, whose page is then shown. A private remark stays only there. */
+    private Mono<String> changeWithRemark(
+            String token, String remark, BiFunction<Ticket, String, Mono<String>> change) {
+        Function<String, Mono<String>> changed = words -> changeTicket(token, ticket -> change.apply(ticket, words));
+        return openIfEmergency(token, remark)
+                .delayUntil(_ -> changed.apply(remark))
+                .switchIfEmpty(openIfPrivate(token, remark, null).delayUntil(_ -> changed.apply("")))
+                .switchIfEmpty(Mono.defer(() -> changed.apply(remark)));
+    }
+
+    private Mono<String> openIfPrivate(String token, String words, @Nullable Long picture) {
+        return Mono.defer(() -> findLinkedTicket(token))
+                .flatMap(ticket -> webReports.openIfPrivate(ticket, words, picture))
+                .map(apart -> redirectToTicket(links.token(apart), "private"));
     }
 
     private Mono<String> openIfEmergency(String token, String words) {

@@ -18,10 +18,13 @@ import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.Script;
 import org.bandeng.interpreter.HomeAddress;
 import org.bandeng.nlu.Analysis;
+import org.bandeng.nlu.MatterKind;
+import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.place.PlaceReading;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.Level;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketRepository;
@@ -94,7 +97,12 @@ public class WebReports {
                 .zipWith(
                         dangers.alarmIn(words).hasElement(),
                         (directory, urgent) -> newTicket(resident, words, where, urgent, directory))
-                .flatMap(newTicket -> transaction.transactional(residents
+                .flatMap(newTicket -> openOnce(resident, newTicket, picture));
+    }
+
+    private Mono<Ticket> openOnce(Resident resident, NewTicket newTicket, @Nullable Long picture) {
+        return transaction
+                .transactional(residents
                         .lock(resident.id())
                         .thenMany(tickets.reportedBy(resident.id(), 1))
                         .next()
@@ -103,8 +111,8 @@ public class WebReports {
                         .flatMap(last -> attachPicture(resident, last, picture).thenReturn(last))
                         .switchIfEmpty(Mono.defer(() -> ticketService
                                 .open(newTicket, Actor.RESIDENT)
-                                .flatMap(ticket -> addToTranscript(resident, ticket, words, picture)
-                                        .thenReturn(ticket))))))
+                                .flatMap(ticket -> addToTranscript(resident, ticket, newTicket.words(), picture)
+                                        .thenReturn(ticket)))))
                 .flatMap(opened -> live.publish(resident.id()).thenReturn(opened));
     }
 
@@ -117,6 +125,31 @@ public class WebReports {
                 .flatMap(danger -> residents.find(commented.resident()))
                 .zipWith(places.directory())
                 .flatMap(found -> open(found.getT1(), words, placeOfComment(commented, words, found.getT2()), picture));
+    }
+
+    /** Opens a ticket with the community for a comment that the company must not read. Returns empty for any other comment. */
+    public Mono<Ticket> openIfPrivate(Ticket commented, String words, @Nullable Long picture) {
+        // A ticket of the building's steward goes on to the company when it is late.
+        boolean mayReachCompany = commented.company() != null || commented.level() == Level.BUILDING;
+        if (!mayReachCompany || commented.aboutCompany() || commented.urgent()) {
+            return Mono.empty();
+        }
+        DialogRelease release = dialogs.release();
+        return places.directory()
+                .map(directory ->
+                        MatterKind.ofRemark(release.understanding().mask(words, directory), new TextAnalyses()))
+                .flatMap(kind -> Mono.justOrEmpty(kind.script().flatMap(release.scripts()::named)))
+                .map(script -> new NewTicket(
+                        commented.resident(),
+                        script.name(),
+                        script.title(),
+                        words,
+                        words,
+                        commented.place(),
+                        commented.placeText(),
+                        false))
+                .flatMap(apart ->
+                        residents.find(commented.resident()).flatMap(writer -> openOnce(writer, apart, picture)));
     }
 
     /** A building in a comment is in its ticket's estate. */

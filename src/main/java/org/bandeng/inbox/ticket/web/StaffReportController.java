@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.web.Uploads;
 import org.bandeng.chinese.PhoneNumber;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -27,6 +28,7 @@ import org.bandeng.inbox.TicketActions;
 import org.bandeng.media.MediaService;
 import org.bandeng.media.MediaSource;
 import org.bandeng.nlu.place.PlaceReading;
+import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
@@ -69,6 +71,7 @@ class StaffReportController {
     private final ResidentRepository residents;
     private final CorrectionOptions corrections;
     private final PlaceRepository places;
+    private final OrganisationRepository organisations;
     private final PublishedDialogs dialogs;
     private final MediaService media;
     private final Attachments attachments;
@@ -120,6 +123,7 @@ class StaffReportController {
         return checkUrgency(form, model)
                 .flatMap(urgent -> places.directory()
                         .map(directory -> placeOf(form, urgent, directory, model))
+                        .delayUntil(where -> urgent ? Mono.empty() : checkReaders(form, where))
                         .flatMap(where -> open(form, where, urgent, reporter(form), null, Uploads.chosen(picture))))
                 .onErrorResume(
                         ValidationException.class,
@@ -133,6 +137,23 @@ class StaffReportController {
                 .map(danger -> form.has("urgent") || !danger.kind().equals(form.value("warned")))
                 .defaultIfEmpty(form.has("urgent"))
                 .doOnNext(urgent -> model.addAttribute("urgent", urgent));
+    }
+
+    /** Asks once before a category gives private words to the property company, together with the caller's name and number. */
+    private Mono<Void> checkReaders(Form form, String where) {
+        DialogRelease release = dialogs.release();
+        return Mono.justOrEmpty(release.scripts().named(form.value("category")))
+                .filter(_ -> !form.has("company-may-read") && form.scope().firm() == null)
+                .filter(chosen -> !release.forCommunityIfPrivate(chosen, form.optional("words", MAX_TEXT_LENGTH))
+                        .equals(chosen))
+                .flatMap(_ -> places.directory())
+                .flatMap(directory -> Mono.justOrEmpty(
+                                TypedPlace.read(where, release, directory, named(form, directory, null))
+                                        .id())
+                        .flatMap(id -> Mono.justOrEmpty(directory.place(id))))
+                .filterWhen(place ->
+                        organisations.current().map(all -> all.companyAt(place).isPresent()))
+                .flatMap(_ -> ValidationException.error("private-words"));
     }
 
     /** Returns the typed place. If it fits several compounds, asks for one, unless somebody must go at once. */

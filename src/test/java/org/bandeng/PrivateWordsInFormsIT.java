@@ -3,8 +3,8 @@ package org.bandeng;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
-import java.util.HashMap;
 import java.util.Map;
+import org.bandeng.support.Browser;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.support.ui.Select;
 
 /** What is typed into a page stays with the community, as the same words do in the chat. */
 @Tag(Tags.SLOW)
@@ -71,17 +72,25 @@ class PrivateWordsInFormsIT extends CompanyStories {
     }
 
     @Test
-    void aClerkIsAskedBeforeTheCompanyGetsACallersAccusation() throws Exception {
-        Map<String, String> typed = new HashMap<>(
-                Map.of("words", "举报物业保安私收停车费，别让物业知道", "category", "parking", "place", HOME, "name", "李阿姨"));
+    @Tag(Tags.BROWSER)
+    void aClerkIsAskedBeforeTheCompanyGetsACallersAccusation() {
+        try (Browser browser = Browser.open(Browser.DESKTOP)) {
+            browser.go(program.address() + "/inbox/report").logIn("feng");
+            new Select(browser.find("#category")).selectByValue("parking");
+            browser.type("#words", "举报物业保安私收停车费，别让物业知道");
+            browser.fill("#place", HOME);
+            browser.click("#report-form [type=submit]");
 
-        assertThat(registers(typed)).contains("还没有登记", "company-may-read", "私收停车费");
-        assertThat(program.rows("select id from ticket")).isEmpty();
+            browser.awaitWords("#problem", "还没有登记");
+            assertThat(program.rows("select id from ticket")).isEmpty();
 
-        typed.put("company-may-read", "true");
-        registers(typed);
-        assertThat(program.rows("select id from ticket where category = 'parking'"))
-                .hasSize(1);
+            browser.click("[name=company-may-read]");
+            browser.click("#report-form [type=submit]");
+
+            browser.awaitWords(".panel-place", "石油北苑3号楼");
+            assertThat(program.rows("select id from ticket where category = 'parking'"))
+                    .hasSize(1);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 // Forms in the language of the page: the browser's own file buttons, calendars and messages speak that of the browser.
 import { all, create, on, one, reveal, toast } from './dom.js';
+import { restoreChoices, shownChoices } from './picker.js';
 
 on('change', '.file input', field => {
   one('output', field.parentElement).value = [...field.files].map(file => file.name).join(', ');
@@ -78,8 +79,11 @@ const rejected = one('#rejected');
 sessionStorage.removeItem('forms');
 reveal(document.getElementById(location.hash.slice(1)));
 for (const form of forms) {
-  const { sent, values } = kept[formId(form)] ?? {};
-  if (values && (rejected || !sent)) { restore(form, new URLSearchParams(values)); }
+  const { sent, values, choices } = kept[formId(form)] ?? {};
+  if (values && (rejected || !sent)) {
+    restoreChoices(form, choices);
+    restore(form, new URLSearchParams(values));
+  }
   if (sent && rejected) {
     const wrong = [...form.elements].find(field => field.name === new URLSearchParams(location.search).get('field'));
     (wrong?.closest('label') ?? form.firstElementChild).before(rejected);
@@ -92,7 +96,7 @@ on('submit', 'main:not(.workbench) form.stack', (form, event) => {
   if (Date.now() - form.dataset.sentAt < 5000) { event.preventDefault(); return; }
   form.dataset.sentAt = Date.now();
   sessionStorage.setItem('forms', JSON.stringify(Object.fromEntries(forms.filter(each => each === form || 'liveIgnore' in each.dataset)
-    .map(each => [formId(each), { sent: each === form, values: String(new URLSearchParams(new FormData(each))) }]))));
+    .map(each => [formId(each), { sent: each === form, values: String(new URLSearchParams(new FormData(each))), choices: shownChoices(each) }]))));
 });
 
 function restore(form, values) {

@@ -45,9 +45,11 @@ function markRows() {
   bulk.hidden = count === 0;
   one('[data-picked]').textContent = count;
   bulk.elements.words.placeholder = bulk.elements.words.dataset[command] ?? bulk.elements.words.dataset.usual;
-  for (const [name, needed] of Object.entries({ assignee: command === 'dispatch', priority: command === 'prioritize', words: ['dispatch', 'resolve', 'note', 'tag'].includes(command) })) {
+  for (const [name, needed] of Object.entries({ 'bulk-to': command === 'dispatch', priority: command === 'prioritize', words: ['dispatch', 'resolve', 'note', 'tag'].includes(command) })) {
     Object.assign(bulk.elements[name], { hidden: !needed, required: needed });
   }
+  // A half-typed name in the hidden field would keep the form from being sent.
+  bulk.elements['bulk-to'].disabled = command !== 'dispatch';
 }
 
 /** The row after or before the open one; the first row if none is open. */

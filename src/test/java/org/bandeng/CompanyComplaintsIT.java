@@ -244,7 +244,7 @@ class CompanyComplaintsIT extends CompanyStories {
 
     @Test
     void theCompanyPutsOnlyItsOwnPeopleOnLeave() throws Exception {
-        assertThat(shown(company, "/inbox/leave").select("[name=person] option").text())
+        assertThat(company.offered(shown(company, "/inbox/leave"), "person", "").text())
                 .contains("朱电工")
                 .doesNotContain("冯书记", "罗大姐", "林电工");
         assertThat(company.submit(

@@ -42,17 +42,33 @@ public class ScopeRepository {
 
     /** Returns a staff member's scope, from memory. An account that another instance has just made is looked up. */
     public Mono<Scope> of(StaffId staff) {
-        return current.filter(all -> all.containsKey(staff))
-                .switchIfEmpty(Mono.defer(this::load))
+        return loadedWith(staff)
                 .mapNotNull(all -> all.get(staff))
-                .flatMap(scopes -> organisations
-                        .current()
-                        .map(known -> known.firmOf(staff).isPresent() ? scopes.inFirm : scopes.ofAccount))
+                .flatMap(scopes -> organisations.current().map(known -> scopes.of(staff, known)))
                 .defaultIfEmpty(Scope.EVERYWHERE);
     }
 
+    /** Returns the scopes of all staff. That of the given member is there even if the account is new. */
+    public Mono<Map<StaffId, Scope>> allWith(StaffId staff) {
+        return loadedWith(staff)
+                .zipWhen(
+                        _ -> organisations.current(),
+                        (all, known) -> all.entrySet().stream()
+                                .collect(Collectors.toMap(
+                                        Map.Entry::getKey,
+                                        each -> each.getValue().of(each.getKey(), known))));
+    }
+
+    private Mono<Map<StaffId, Scopes>> loadedWith(StaffId staff) {
+        return current.filter(all -> all.containsKey(staff)).switchIfEmpty(Mono.defer(this::load));
+    }
+
     /** Which of the two holds depends on a setting, which may change while they are cached. */
-    private record Scopes(Scope ofAccount, Scope inFirm) {}
+    private record Scopes(Scope ofAccount, Scope inFirm) {
+        Scope of(StaffId staff, Organisations known) {
+            return known.firmOf(staff).isPresent() ? inFirm : ofAccount;
+        }
+    }
 
     private Mono<Map<StaffId, Scopes>> load() {
         return loadAreas()

@@ -26,8 +26,6 @@ public class CorrectionOptions {
     /** Few enough to read at a glance. */
     private static final int MAX_SUGGESTIONS = 2;
 
-    private static final int MAX_PLACES = 20;
-
     /** An alias must not start with a digit, which would be read as a building number: 老锅炉房, but not 3号公寓. */
     private static final Pattern ALIAS = Pattern.compile("\\p{IsHan}[\\p{L}\\p{N}·]{2,19}");
 
@@ -55,17 +53,6 @@ public class CorrectionOptions {
                 .limit(MAX_SUGGESTIONS)
                 .forEach(category -> guesses.put(category, titles.getOrDefault(category, "")));
         return guesses;
-    }
-
-    /** Finds the full place names that contain every word of the text. */
-    public Mono<List<String>> placesLike(String text) {
-        String[] words = text.strip().split("\\s+");
-        return places.directory()
-                .map(directory -> directory.places().stream()
-                        .map(Place::fullName)
-                        .filter(name -> List.of(words).stream().allMatch(name::contains))
-                        .limit(MAX_PLACES)
-                        .toList());
     }
 
     /** Finds the place with this full name. */

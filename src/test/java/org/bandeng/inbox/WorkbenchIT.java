@@ -108,7 +108,7 @@ class WorkbenchIT extends TownStories {
     @Test
     void severalTicketsAreAssignedAtOnce() {
         desk.click(row + "input");
-        desk.fill("#bulk-to", staffId("赵师傅"));
+        desk.pick("#bulk-to", "赵师傅");
         desk.type("#bulk-words", "顺路");
         desk.press("先看看");
         desk.click("form[action='/inbox/bulk'] button");

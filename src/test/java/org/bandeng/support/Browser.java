@@ -224,6 +224,16 @@ public final class Browser implements AutoCloseable {
         });
     }
 
+    /** Types a name into a picker, and clicks the option that has exactly this name. */
+    public void pick(String css, String name) {
+        fill(css, "");
+        type(css, name);
+        awaitScript("""
+                const option = all('#picker-list > *').find(each => each.firstChild.textContent === arguments[0]);
+                option?.click();
+                return !!option;""", name);
+    }
+
     /** Replaces the value of a field. */
     public void fill(String css, String words) {
         driver.executeScript("arguments[0].value = arguments[1]", find(css), words);

@@ -22,6 +22,7 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
+import org.jsoup.select.Elements;
 
 /** An HTTP client with a session that fetches pages and submits forms. */
 public final class Clerk {
@@ -86,13 +87,20 @@ public final class Clerk {
     }
 
     private static boolean offers(Element form, String name, String value) {
-        return form.select("[name=" + name + "]").stream()
+        return form.select("[name=%1$s], .picker[data-name=%1$s]".formatted(name)).stream()
                 .anyMatch(field -> field.is("select")
                         ? field.children().stream()
                                 .anyMatch(option -> option.val().equals(value)
                                         || option.text().equals(value))
                         : !field.is("[type=hidden], [type=radio], [type=checkbox][value], button")
                                 || field.val().equals(value));
+    }
+
+    /** Returns the options that a field's picker shows for a text. Each has a {@code data} element with an id and a name. */
+    public Elements offered(Element page, String field, String text) throws Exception {
+        Element picker = page.expectFirst(".picker:has([name=%1$s]), .picker[data-name=%1$s]".formatted(field));
+        String address = picker.attr("data-source") + "&text=" + URLEncoder.encode(text, StandardCharsets.UTF_8);
+        return Jsoup.parse(get(address).body()).select("[role=option]");
     }
 
     /** Withdraws all staff corrections, because other tests share the application. */

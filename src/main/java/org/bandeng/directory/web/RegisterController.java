@@ -4,8 +4,6 @@ import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
 import org.bandeng.account.web.Uploads;
-import org.bandeng.community.Place;
-import org.bandeng.community.PlaceRepository;
 import org.bandeng.directory.register.ColumnChoices;
 import org.bandeng.directory.register.RegisterImportService;
 import org.bandeng.spreadsheet.CellText;
@@ -37,17 +35,16 @@ class RegisterController {
     private static final int MAX_ROWS = 200;
     private static final int MAX_NAME_LENGTH = 30;
 
-    private final PlaceRepository places;
     private final RegisterImportService registers;
     private final ImportLimiter limiter;
 
     @GetMapping
-    Mono<String> page(
+    String page(
             @RequestParam(required = false) @Nullable Long flats,
             @RequestParam(defaultValue = "0") long people,
             Model model) {
         model.addAttribute("importedFlats", flats).addAttribute("importedPeople", people);
-        return view(model);
+        return VIEW;
     }
 
     @PostMapping(value = "/upload", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
@@ -70,7 +67,7 @@ class RegisterController {
                                         .toList()))
                 .doOnError(UnreadableSpreadsheetException.class, problem -> model.addAttribute("unreadable", problem))
                 .onErrorComplete(UnreadableSpreadsheetException.class)
-                .then(view(model));
+                .thenReturn(VIEW);
     }
 
     @PostMapping("/import")
@@ -84,13 +81,7 @@ class RegisterController {
                     AuditLog.setDetail(exchange, counts + (form.has("replace") ? " replace" : ""));
                     return "redirect:/inbox/households?" + counts;
                 })
-                .onErrorResume(
-                        UnreadableSpreadsheetException.class, busy -> view(model.addAttribute("unreadable", busy)));
-    }
-
-    private Mono<String> view(Model model) {
-        return places.directory()
-                .doOnNext(directory -> model.addAttribute("compounds", directory.ofKind(Place.Kind.COMPOUND)))
-                .thenReturn(VIEW);
+                .doOnError(UnreadableSpreadsheetException.class, busy -> model.addAttribute("unreadable", busy))
+                .onErrorReturn(UnreadableSpreadsheetException.class, VIEW);
     }
 }

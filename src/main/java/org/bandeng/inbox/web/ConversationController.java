@@ -16,6 +16,7 @@ import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.DraftRepository;
 import org.bandeng.inbox.QueueCompletion;
 import org.bandeng.inbox.StaffReplyService;
+import org.bandeng.inbox.picker.ColleagueService;
 import org.bandeng.media.MediaSource;
 import org.bandeng.notification.DeliveryAttemptRepository;
 import org.bandeng.ticket.TicketNumber;
@@ -56,6 +57,7 @@ class ConversationController {
     private final ConversationModel conversation;
     private final ThreadModel thread;
     private final StaffRepository staff;
+    private final ColleagueService colleagues;
     private final QueueCompletion completion;
 
     @GetMapping("/inbox/residents/{id}")
@@ -63,7 +65,9 @@ class ConversationController {
         model.addAttribute("categories", corrections.categories());
         model.addAttribute(
                 "callable",
-                staff.withAccounts()
+                colleagues
+                        .seenBy(user)
+                        .flatMapMany(known -> staff.withAccounts().filter(known::knows))
                         .filter(member -> !member.id().equals(user.id()) && member.role() != StaffMember.Role.VIEWER)
                         .map(StaffMember::name));
         return resident(id)

@@ -5,17 +5,12 @@ import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
 import org.bandeng.account.StaffUser;
-import org.bandeng.community.AreaRole;
-import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.LeaveRepository;
-import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.PlaceRepository;
-import org.bandeng.community.Scope;
-import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.TicketActions;
+import org.bandeng.inbox.picker.ColleagueService;
 import org.bandeng.ticket.leave.LeaveService;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
@@ -40,9 +35,7 @@ class LeaveController {
     private final LeaveService service;
     private final LeaveRepository leaves;
     private final StaffRepository staff;
-    private final AreaRoleRepository areaRoles;
-    private final ScopeRepository scopes;
-    private final PlaceRepository places;
+    private final ColleagueService colleagues;
     private final AccessService access;
     private final TicketActions actions;
     private final Times times;
@@ -53,7 +46,7 @@ class LeaveController {
     @GetMapping
     Mono<String> page(@AuthenticationPrincipal StaffUser user, Model model) {
         return managedBy(user).collectList().map(managed -> {
-            model.addAttribute("people", managed)
+            model.addAttribute("me", staff.find(user.id()))
                     .addAttribute("absences", absences(user, managed))
                     .addAttribute("first", times.today().plusDays(1))
                     .addAttribute("last", times.today().plusDays(LeaveService.LONGEST_DAYS));
@@ -99,26 +92,6 @@ class LeaveController {
     }
 
     private Flux<StaffMember> managedBy(StaffUser user) {
-        return Mono.zip(scopes.of(user.id()), areaRoles.assignments(), places.directory())
-                .flatMapMany(known -> staff.findActive()
-                        .filter(member -> member.id().equals(user.id())
-                                || (user.isDispatcher()
-                                        && hasSameFirm(known.getT1(), member)
-                                        && worksIn(known.getT1(), known.getT2().of(member.id()), known.getT3()))));
-    }
-
-    private static boolean hasSameFirm(Scope scope, StaffMember member) {
-        Scope.Firm firm = scope.firm();
-        return firm == null || firm.people().contains(member.id());
-    }
-
-    private static boolean worksIn(Scope scope, List<AreaRole> roles, PlaceDirectory directory) {
-        return scope.isEverywhere()
-                || roles.stream().anyMatch(role -> scope.contains(role.place()))
-                || directory.places().stream()
-                        .filter(place -> scope.contains(place.id()))
-                        .flatMap(place -> directory.gridsOf(place).stream())
-                        .anyMatch(grid ->
-                                roles.stream().anyMatch(role -> grid.id().equals(role.grid())));
+        return colleagues.seenBy(user).flatMapMany(known -> staff.findActive().filter(known::manages));
     }
 }

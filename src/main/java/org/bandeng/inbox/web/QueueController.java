@@ -9,7 +9,6 @@ import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.Alert;
 import org.bandeng.inbox.CorrectionOptions;
@@ -18,6 +17,7 @@ import org.bandeng.inbox.QueuePreviews;
 import org.bandeng.inbox.QueueRepository;
 import org.bandeng.inbox.RegisterLookup;
 import org.bandeng.inbox.SavedViewRepository;
+import org.bandeng.inbox.picker.ColleagueService;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.search.TicketQueries;
@@ -51,7 +51,7 @@ public class QueueController {
     private final PlaceRepository places;
     private final CorrectionOptions corrections;
     private final PhoneContacts contacts;
-    private final StaffRepository staff;
+    private final ColleagueService colleagues;
     private final SavedViewRepository views;
     private final Times times;
 
@@ -69,7 +69,7 @@ public class QueueController {
     Mono<String> column(
             @AuthenticationPrincipal StaffUser user, @ModelAttribute("filter") ListFilter filter, Model model) {
         model.addAttribute("categories", corrections.categories())
-                .addAttribute("people", staff.findActive())
+                .addAttribute("filterPerson", colleagues.find(user, filter.person()))
                 .addAttribute("statuses", TicketStatus.values())
                 .addAttribute("levels", Level.values());
         return rows(user, filter, model).thenReturn("inbox/queue :: column");

@@ -73,13 +73,16 @@ class VisitController {
 
     @GetMapping
     String list(Form form, Model model) {
-        model.addAttribute("colleagues", colleagues())
+        model.addAttribute(
+                        "colleagues", colleagues().flatMapIterable(all -> all).collectMap(StaffMember::id))
                 .addAttribute("names", staff.names())
                 .addAttribute(
                         "numbers",
-                        colleagues()
-                                .flatMapMany(all -> staffContacts.of(
-                                        all.stream().map(StaffMember::id).toList()))
+                        visits.knownTo(form.user().id())
+                                .map(Recipient::stewardId)
+                                .distinct()
+                                .collectList()
+                                .flatMapMany(staffContacts::of)
                                 .filter(contact -> !contact.phone().isEmpty())
                                 .collectMap(StaffContacts.Contact::id, StaffContacts.Contact::phone))
                 .addAttribute("today", LocalDate.now(clock))

@@ -43,7 +43,7 @@ class AuditController {
                 .zipWith(
                         staff.all().collectMap(StaffMember::id, StaffMember::name, LinkedHashMap::new),
                         (entries, people) -> {
-                            model.addAttribute("people", people);
+                            model.addAttribute("chosen", person == 0 ? Mono.empty() : staff.find(new StaffId(person)));
                             model.addAttribute("actions", AuditLog.Action.values());
                             model.addAttribute("person", person);
                             model.addAttribute("action", action);

@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffContacts;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.inbox.picker.ColleagueService;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
@@ -26,12 +28,25 @@ import reactor.core.publisher.Mono;
 @Component
 @RequiredArgsConstructor
 class ActionsSection implements TicketPageSection {
+    /** A small office's people all fit. A longer list is cut to the nearest few. */
+    private static final int MAX_BUTTONS = 12;
+
+    private static final int NEAREST = 6;
 
     private final TicketService ticketService;
     private final PublishedDialogs dialogs;
     private final StaffContacts staffContacts;
     private final StaffRepository staff;
     private final TicketViewers ticketViewers;
+    private final ColleagueService colleagues;
+    private final PlaceRepository places;
+
+    /**
+     * The colleagues who get a button of their own.
+     *
+     * @param hasOthers whether a picker offers the rest
+     */
+    record Suggested(List<StaffMember> people, boolean hasOthers) {}
 
     @Override
     public void populate(StaffUser user, TicketVisibility visibility, Ticket ticket, Model model) {
@@ -43,10 +58,11 @@ class ActionsSection implements TicketPageSection {
                 .concatWith(viewers.filter(member -> member.role() != StaffMember.Role.VIEWER))
                 .cache();
         model.addAttribute(
-                        "staff",
-                        outlook.flatMapIterable(TicketService.Outlook::people)
-                                .concatWith(handlers)
-                                .distinct())
+                        "suggested",
+                        suggested(
+                                user,
+                                outlook.flatMapIterable(TicketService.Outlook::people)
+                                        .concatWith(handlers)))
                 .addAttribute(
                         "callable",
                         viewers.filter(member -> !member.id().equals(user.id()))
@@ -61,6 +77,19 @@ class ActionsSection implements TicketPageSection {
                 .addAttribute("longestWait", routing.longestWait().toDays())
                 .addAttribute("levels", routing.levels().keySet())
                 .addAttribute("reasons", routing.reasons());
+    }
+
+    private Mono<Suggested> suggested(StaffUser user, Flux<StaffMember> nearestFirst) {
+        return colleagues
+                .seenBy(user)
+                .flatMapMany(known -> nearestFirst.distinct().filter(known::knows))
+                .take(MAX_BUTTONS + 1)
+                .collectList()
+                .zipWith(
+                        places.directory(),
+                        (people, directory) -> people.size() > MAX_BUTTONS
+                                ? new Suggested(people.subList(0, NEAREST), true)
+                                : new Suggested(people, directory.hasSeveralEstates()));
     }
 
     /** Returns the assignee's number, and while an emergency waits, those of the others who cover its place. Viewers get none. */

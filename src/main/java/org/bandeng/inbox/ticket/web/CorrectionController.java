@@ -156,14 +156,6 @@ class CorrectionController {
                 .map(TicketController::redirectTo);
     }
 
-    /** Returns place suggestions for autocompletion. */
-    @GetMapping("/inbox/places")
-    String places(
-            @RequestParam(defaultValue = "") String place, @RequestParam(defaultValue = "") String scope, Model model) {
-        model.addAttribute("places", corrections.placesLike(place.isEmpty() ? scope : place));
-        return "inbox/parts :: place-options";
-    }
-
     @GetMapping("/inbox/corrections")
     String page(@AuthenticationPrincipal StaffUser user, Model model) {
         model.addAttribute(

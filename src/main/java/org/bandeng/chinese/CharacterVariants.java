@@ -1,6 +1,7 @@
 package org.bandeng.chinese;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -39,9 +40,13 @@ public final class CharacterVariants {
 
     /** Whether a text contains the search text in any variants and any letter case. */
     public static boolean contains(String text, String searched) {
+        return finder(searched).test(text);
+    }
+
+    /** Returns {@link #contains} as a test, for many texts. */
+    public static Predicate<String> finder(String searched) {
         return Pattern.compile(
                         startOfNumber(searched) + regex(searched), Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
-                .matcher(text)
-                .find();
+                .asPredicate();
     }
 }

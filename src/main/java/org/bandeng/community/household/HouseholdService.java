@@ -22,6 +22,7 @@ public class HouseholdService {
     private final FlatRepository flats;
     private final OccupantRepository occupants;
     private final PhoneContacts contacts;
+    private final RegisterCache cache;
 
     public Mono<Households> within(Scope scope) {
         return flats.within(scope)
@@ -33,6 +34,14 @@ public class HouseholdService {
                                 .collectList()
                                 .publishOn(Schedulers.boundedElastic())
                                 .map(claims -> new Households(listed, entries, claims, contacts::hash))));
+    }
+
+    /** Returns the same as {@link #within}, from memory. That pays for a scope of many estates. */
+    public Mono<Households> browse(Scope scope) {
+        return cache.current()
+                .zipWhen(
+                        _ -> flats.claimsWithin(scope).collectList(),
+                        (all, claims) -> new Households(all, scope, claims, contacts::hash));
     }
 
     /** Finds the household of a flat; empty if it does not exist or is outside the scope. */

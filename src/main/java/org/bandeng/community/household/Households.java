@@ -16,7 +16,7 @@ import org.bandeng.community.Scope;
 /** A snapshot of the households in a scope. A link is not stored: it follows from the resident's address. Pure. */
 public final class Households {
 
-    private final Map<FlatAddress, Household> byAddress = new LinkedHashMap<>();
+    private final Map<FlatAddress, Household> byAddress;
     private final List<HomeClaim> unmatched;
 
     Households(
@@ -26,19 +26,28 @@ public final class Households {
             UnaryOperator<String> hash) {
         Map<Long, List<OccupantRepository.Entry>> entriesByFlat =
                 entries.stream().collect(Collectors.groupingBy(OccupantRepository.Entry::flat));
-        Map<FlatAddress, List<HomeClaim>> claimsByAddress =
-                claims.stream().collect(Collectors.groupingBy(HomeClaim::address));
+        byAddress = LinkedHashMap.newLinkedHashMap(flats.size());
         for (Flat flat : flats) {
-            FlatAddress address = flat.address();
             byAddress.put(
-                    address,
-                    Household.of(
-                            flat,
-                            entriesByFlat.getOrDefault(flat.id(), List.of()),
-                            claimsByAddress.getOrDefault(address, List.of()),
-                            hash));
+                    flat.address(), new Household(flat, entriesByFlat.getOrDefault(flat.id(), List.of()), List.of()));
         }
-        unmatched = claims.stream()
+        unmatched = link(claims, hash);
+    }
+
+    /** Takes a scope's part of a register that has no residents yet. */
+    Households(Households register, Scope scope, List<HomeClaim> claims, UnaryOperator<String> hash) {
+        byAddress = new LinkedHashMap<>(register.byAddress);
+        byAddress.keySet().removeIf(address -> !scope.contains(address.door()));
+        unmatched = link(claims, hash);
+    }
+
+    /** Puts the residents into their flats, and returns those who have none. */
+    private List<HomeClaim> link(List<HomeClaim> claims, UnaryOperator<String> hash) {
+        claims.stream()
+                .collect(Collectors.groupingBy(HomeClaim::address))
+                .forEach((address, own) -> byAddress.computeIfPresent(
+                        address, (_, home) -> Household.of(home.flat(), home.entries(), own, hash)));
+        return claims.stream()
                 .filter(claim -> !byAddress.containsKey(claim.address()))
                 .toList();
     }
@@ -81,6 +90,7 @@ public final class Households {
     /** Returns the reach in each building of which the scope has a part. */
     public List<Reach> reach(PlaceDirectory directory, Scope scope) {
         Map<Optional<PlaceId>, List<Household>> households = byAddress.values().stream()
+                .filter(each -> scope.contains(each.flat().door()))
                 .collect(Collectors.groupingBy(each ->
                         Optional.ofNullable(directory.buildingOf(each.flat().door()))));
         Map<Optional<PlaceId>, Long> others = unmatched.stream()

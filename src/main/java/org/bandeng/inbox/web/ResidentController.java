@@ -1,9 +1,11 @@
 package org.bandeng.inbox.web;
 
 import java.util.List;
+import java.util.function.Predicate;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
 import org.bandeng.account.StaffUser;
+import org.bandeng.chinese.CharacterVariants;
 import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.MoveAwayService;
@@ -50,6 +52,9 @@ class ResidentController {
     /** Enough for all households with a tag such as 独居. */
     private static final int MAX_HOUSEHOLDS = 500;
 
+    /** A common surname finds a thousand in a town. */
+    private static final int FIRST_HOUSEHOLDS = 30;
+
     private final QueueRepository queue;
     private final NoteRepository notes;
     private final PhoneContacts contacts;
@@ -65,15 +70,20 @@ class ResidentController {
 
     @GetMapping("/inbox/residents")
     Mono<String> list(
-            @AuthenticationPrincipal StaffUser user, @RequestParam(defaultValue = "") String text, Model model) {
+            @AuthenticationPrincipal StaffUser user,
+            @RequestParam(defaultValue = "") String text,
+            @RequestParam(defaultValue = "0") long estate,
+            @RequestParam(defaultValue = "false") boolean all,
+            Model model) {
         String words = SearchText.normalize(text);
         model.addAttribute("text", text);
         return access.reader(user)
                 .flatMap(reader -> households
-                        .within(reader.visibility().scope())
+                        .browse(reader.visibility().scope())
                         .zipWith(places.directory(), ResidentList::new)
+                        .doOnNext(list -> addHouseholds(list, words, all, model))
                         .doOnNext(list ->
-                                addHouseholds(list, words, reader.visibility().scope(), model))
+                                addReach(list, words, reader.visibility().scope(), estate, model))
                         .flatMap(list -> queue.contacts(
                                         reader,
                                         words,
@@ -89,20 +99,31 @@ class ResidentController {
                         .thenReturn("inbox/residents"));
     }
 
-    private static void addHouseholds(ResidentList list, String words, Scope scope, Model model) {
+    private static void addHouseholds(ResidentList list, String words, boolean all, Model model) {
         List<Household> found = list.search(words);
         model.addAttribute("directory", list.directory())
                 .addAttribute("tags", list.tags())
                 .addAttribute("listed", list.households().all().size())
-                .addAttribute("reach", list.households().reach(list.directory(), scope))
-                .addAttribute("found", found.stream().limit(MAX_HOUSEHOLDS).toList())
+                .addAttribute(
+                        "found",
+                        found.stream()
+                                .limit(all ? MAX_HOUSEHOLDS : FIRST_HOUSEHOLDS)
+                                .toList())
+                .addAttribute("all", all)
                 .addAttribute("foundCount", found.size());
     }
 
+    private static void addReach(ResidentList list, String words, Scope scope, long wanted, Model model) {
+        Place estate = list.estateToList(scope, wanted).orElse(null);
+        model.addAttribute("estate", estate)
+                .addAttribute("reach", words.isEmpty() ? list.reach(scope, estate) : List.of());
+    }
+
     private static List<PlaceId> placesNamed(String words, PlaceDirectory directory) {
+        Predicate<String> hasWords = CharacterVariants.finder(words);
         return directory.places().stream()
                 .filter(place -> !words.isEmpty()
-                        && directory.fullNamesOf(place).stream().anyMatch(name -> SearchText.isIn(name, words)))
+                        && directory.fullNamesOf(place).stream().anyMatch(hasWords))
                 .map(Place::id)
                 .toList();
     }

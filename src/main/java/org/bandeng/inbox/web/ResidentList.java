@@ -1,27 +1,34 @@
 package org.bandeng.inbox.web;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.bandeng.chinese.CharacterVariants;
 import org.bandeng.chinese.FlatPattern;
 import org.bandeng.chinese.PhoneNumber;
+import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.Scope;
 import org.bandeng.community.household.FlatAddress;
 import org.bandeng.community.household.Household;
 import org.bandeng.community.household.Households;
+import org.bandeng.community.household.Occupant;
+import org.bandeng.community.household.OccupantRepository;
 import org.bandeng.community.household.SearchKey;
 import org.bandeng.inbox.QueueRepository;
 import org.jspecify.annotations.Nullable;
 
 /** What the page 居民 shows of the households in the user's area. Pure. */
 record ResidentList(Households households, PlaceDirectory directory) {
+    private static final int MAX_BUILDINGS = 60;
 
     /**
      * A resident with their home.
@@ -51,31 +58,75 @@ record ResidentList(Households households, PlaceDirectory directory) {
         String phone = PhoneNumber.normalize(words);
         Set<SearchKey> plates = SearchKey.platesIn(words);
         Optional<FlatPattern> flat = FlatPattern.of(words);
-        Predicate<String> matches = Pattern.compile(
+        // A town has 15,000 households, so one matcher serves all, and the loops make no streams.
+        Matcher matcher = Pattern.compile(
                         CharacterVariants.startOfNumber(words) + CharacterVariants.regex(words),
                         Pattern.CASE_INSENSITIVE)
-                .asPredicate()
-                .or(text -> flat.filter(wanted -> wanted.isIn(text)).isPresent());
+                .matcher("");
+        Predicate<String> matches = text ->
+                matcher.reset(text).find() || (flat.isPresent() && flat.get().isIn(text));
+        Map<PlaceId, String> doors = new HashMap<>();
         return words.isEmpty()
                 ? List.of()
                 : households.all().stream()
-                        .filter(home -> home.occupants().stream()
-                                        .anyMatch(each -> each.phones().contains(phone))
+                        .filter(home -> hasOccupant(home, phone, matches)
                                 || (!plates.isEmpty()
                                         && !home.occupantsWith(plates).isEmpty())
-                                || texts(home).anyMatch(matches))
+                                || matches.test(
+                                        doors.computeIfAbsent(home.flat().door(), directory::nameOf)
+                                                + home.flat().room()))
                         .toList();
     }
 
-    private Stream<String> texts(Household home) {
-        String address = directory.nameOf(home.flat().door()) + home.flat().room();
-        return Stream.of(List.of(address), home.names(), home.tags()).flatMap(List::stream);
+    private static boolean hasOccupant(Household home, String phone, Predicate<String> matches) {
+        for (OccupantRepository.Entry entry : home.entries()) {
+            Occupant occupant = entry.occupant();
+            if (occupant.phones().contains(phone)
+                    || matches.test(occupant.name())
+                    || (!occupant.tags().isEmpty() && occupant.tags().stream().anyMatch(matches))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns how many households have each tag. */
     Map<String, Long> tags() {
         return households.all().stream()
+                .filter(ResidentList::hasTags)
                 .flatMap(home -> home.tags().stream())
                 .collect(Collectors.groupingBy(tag -> tag, TreeMap::new, Collectors.counting()));
+    }
+
+    private static boolean hasTags(Household home) {
+        for (OccupantRepository.Entry entry : home.entries()) {
+            if (!entry.occupant().tags().isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the one estate whose buildings are listed; empty if all of the scope's buildings fit on the page. */
+    Optional<Place> estateToList(Scope scope, long wanted) {
+        List<Place> estates = directory.estates().stream()
+                .filter(estate -> scope.contains(estate.id()))
+                .toList();
+        long buildings = directory.ofKind(Place.Kind.BUILDING).stream()
+                .filter(building -> scope.contains(building.id()))
+                .count();
+        return estates.size() < 2 || buildings <= MAX_BUILDINGS
+                ? Optional.empty()
+                : Optional.of(directory
+                        .place(new PlaceId(wanted))
+                        .filter(place -> scope.contains(place.id()))
+                        .orElse(estates.getFirst()));
+    }
+
+    /** @param estate null for all of the scope */
+    List<Households.Reach> reach(Scope scope, @Nullable Place estate) {
+        return households.reach(
+                directory,
+                estate == null ? scope : scope.within(directory.idsOf(place -> directory.isWithin(place, estate))));
     }
 }

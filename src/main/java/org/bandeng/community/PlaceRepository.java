@@ -40,6 +40,11 @@ public class PlaceRepository {
         return Optional.ofNullable(lastSeen);
     }
 
+    /** Returns all places, with what another instance has changed a moment ago. */
+    public Mono<PlaceDirectory> latest() {
+        return cache.poll().then(current);
+    }
+
     /** Loads all places, bypassing the cache. */
     public Mono<PlaceDirectory> loadUncached() {
         return load();

@@ -47,6 +47,13 @@ class OrganisationController {
 
     private static final int MAX_HOURS_LENGTH = 100;
     private static final int MAX_PEOPLE = 200;
+
+    /** How many are listed until somebody searches. */
+    private static final int FIRST_PEOPLE = 20;
+
+    /** With more estates, only the one that is asked for gets its forms. */
+    private static final int MAX_ESTATE_FORMS = 8;
+
     private static final String NONE = "—";
 
     private final OrganisationRepository organisations;
@@ -62,8 +69,13 @@ class OrganisationController {
             @RequestParam(defaultValue = "") String text,
             @RequestParam(defaultValue = "") String of,
             @RequestParam(defaultValue = "false") boolean ticked,
+            @RequestParam(defaultValue = "0") long estate,
             Model model) {
-        model.addAttribute("text", text).addAttribute("of", of).addAttribute("ticked", ticked);
+        model.addAttribute("text", text)
+                .addAttribute("of", of)
+                .addAttribute("ticked", ticked)
+                .addAttribute("estate", estate);
+        int shown = text.isBlank() && of.isEmpty() && !ticked ? FIRST_PEOPLE : MAX_PEOPLE;
         return organisations
                 .current()
                 .flatMap(all -> overview(all).zipWith(people.find(text.strip()), (overview, found) -> {
@@ -74,14 +86,14 @@ class OrganisationController {
                                     person -> person.member().username().isEmpty()))
                             .toList();
                     model.addAttribute("overview", overview)
+                            .addAttribute("allForms", overview.estates().size() <= MAX_ESTATE_FORMS)
                             .addAttribute("organisations", all)
                             .addAttribute("ownPhone", organisations.ownPhone())
                             .addAttribute("kinds", Kind.values())
                             .addAttribute("communities", overview.ofKind(Kind.COMMUNITY))
                             .addAttribute("companies", overview.ofKind(Kind.COMPANY))
                             .addAttribute("count", listed.size())
-                            .addAttribute(
-                                    "people", listed.stream().limit(MAX_PEOPLE).toList());
+                            .addAttribute("people", listed.stream().limit(shown).toList());
                     return "organisation/list";
                 }));
     }

@@ -1,7 +1,9 @@
 package org.bandeng.directory.web;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.bandeng.community.Organisation;
 import org.bandeng.community.Organisations;
 import org.bandeng.community.Place;
@@ -44,6 +46,8 @@ record OrganisationOverview(List<Row> organisations, List<EstateRow> estates) {
 
     static OrganisationOverview of(
             Organisations all, PlaceDirectory directory, List<StaffMember> staff, RoleAssignments roles) {
+        Map<Optional<Organisation>, List<StaffMember>> people =
+                staff.stream().collect(Collectors.groupingBy(member -> all.employerOf(member.id())));
         List<EstateRow> estates = Estate.allIn(directory).stream()
                 .map(estate -> new EstateRow(
                         estate.compound(),
@@ -51,15 +55,18 @@ record OrganisationOverview(List<Row> organisations, List<EstateRow> estates) {
                         all.named(estate.compound().office()).orElse(null),
                         estate.otherOffices(),
                         all.companyAt(estate.compound())
-                                .filter(company -> !hasRoleIn(estate, peopleOf(company, all, staff), roles))
+                                .filter(company -> !hasRoleIn(estate, peopleOf(company, people), roles))
                                 .isPresent()))
                 .toList();
         return new OrganisationOverview(
-                all.all().stream().map(each -> row(each, all, estates, staff)).toList(), estates);
+                all.all().stream()
+                        .map(each -> row(each, all, estates, peopleOf(each, people)))
+                        .toList(),
+                estates);
     }
 
     private static Row row(
-            Organisation organisation, Organisations all, List<EstateRow> estates, List<StaffMember> staff) {
+            Organisation organisation, Organisations all, List<EstateRow> estates, List<StaffMember> people) {
         boolean own = all.own().equals(Optional.of(organisation));
         return new Row(
                 organisation,
@@ -68,13 +75,12 @@ record OrganisationOverview(List<Row> organisations, List<EstateRow> estates) {
                         .filter(estate -> estate.belongsTo(organisation) || (own && estate.community == null))
                         .map(estate -> estate.compound.name())
                         .toList(),
-                peopleOf(organisation, all, staff));
+                people);
     }
 
-    private static List<StaffMember> peopleOf(Organisation organisation, Organisations all, List<StaffMember> staff) {
-        return staff.stream()
-                .filter(member -> all.employerOf(member.id()).equals(Optional.of(organisation)))
-                .toList();
+    private static List<StaffMember> peopleOf(
+            Organisation organisation, Map<Optional<Organisation>, List<StaffMember>> byEmployer) {
+        return byEmployer.getOrDefault(Optional.of(organisation), List.of());
     }
 
     private static boolean hasRoleIn(Estate estate, List<StaffMember> people, RoleAssignments roles) {

@@ -47,7 +47,7 @@ class PlaceController {
 
     @GetMapping(PAGE)
     Mono<String> compounds(Model model) {
-        return places.loadUncached().zipWith(flats.countByDoor(), (directory, counts) -> {
+        return places.latest().zipWith(flats.countByDoor(), (directory, counts) -> {
             model.addAttribute("rows", rows(null, directory, counts)).addAttribute("suffixes", CompoundLayout.SUFFIXES);
             return "place/list";
         });
@@ -60,7 +60,7 @@ class PlaceController {
             @RequestParam(defaultValue = "0") long newFlats,
             Model model) {
         model.addAttribute("newPlaces", newPlaces).addAttribute("newFlats", newFlats);
-        return places.loadUncached().flatMap(directory -> {
+        return places.latest().flatMap(directory -> {
             Place place = find(id, directory);
             List<Place> around = new ArrayList<>(directory.selfAndAncestors(place));
             around.remove(place);

@@ -71,7 +71,7 @@ public final class Colleagues {
     }
 
     /** Returns the known members who have each word in their name, a title, an area or their employer. Names count first. */
-    public List<Match> search(List<StaffMember> members, String text) {
+    public List<StaffMember> search(List<StaffMember> members, String text) {
         List<String> words = List.of(lowerCase(text).strip().split("(?U)\\s+"));
         return members.stream()
                 .filter(this::knows)
@@ -80,7 +80,6 @@ public final class Colleagues {
                                 (StaffMember member) -> words.stream().noneMatch(lowerCase(member.name())::equals))
                         .thenComparing(member -> words.stream().noneMatch(lowerCase(member.name())::contains))
                         .thenComparing(member -> !member.id().equals(user)))
-                .map(this::describe)
                 .toList();
     }
 

@@ -12,6 +12,7 @@ import org.bandeng.community.Organisation;
 import org.bandeng.community.Organisations;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceId;
 import org.bandeng.community.Scope;
 
 /** One search for places in a scope. Each typed word must be in a name or alias of the place, or of a place around it. */
@@ -26,6 +27,15 @@ public final class PlaceSearch {
 
     /** A town's 2,000 places have about a hundred different names. */
     private final Map<String, String> plainNames = new HashMap<>();
+
+    private final Map<PlaceId, Names> names = new HashMap<>();
+
+    /** A place's full name in its plain spelling, and the other names of it and the places around it. */
+    private record Names(String full, String others) {
+        String joined() {
+            return full + others;
+        }
+    }
 
     /** A community or company, which stands for those of its compounds that are in the scope. */
     public record Shorthand(String name, List<Place> compounds) {}
@@ -45,7 +55,9 @@ public final class PlaceSearch {
     /** Returns the matching places: the one with exactly this name, and then the larger before the smaller. */
     public List<Place> places(Predicate<Place> offered) {
         return directory.places().stream()
-                .filter(place -> scope.contains(place.id()) && offered.test(place) && matches(namesOf(place)))
+                .filter(place -> scope.contains(place.id())
+                        && offered.test(place)
+                        && (words.isEmpty() || matches(namesOf(place).joined())))
                 .sorted(Comparator.comparing((Place place) -> !place.fullName().equals(text))
                         .thenComparing(Place::kind))
                 .toList();
@@ -68,22 +80,27 @@ public final class PlaceSearch {
         return places.stream().filter(place -> scope.contains(place.id())).toList();
     }
 
-    private boolean matches(String names) {
-        return words.stream().allMatch(word -> word.matcher(names).find());
+    private boolean matches(String known) {
+        return words.stream().allMatch(word -> word.matcher(known).find());
     }
 
-    private String namesOf(Place place) {
-        if (words.isEmpty()) {
-            return "";
+    private Names namesOf(Place place) {
+        Names known = names.get(place.id());
+        if (known == null) {
+            Place parent = place.parent() == null
+                    ? null
+                    : directory.place(place.parent()).orElse(null);
+            known = extend(parent == null ? new Names("", "") : namesOf(parent), place);
+            names.put(place.id(), known);
         }
-        List<Place> parts = directory.selfAndAncestors(place).reversed();
-        Stream<String> others = parts.stream()
-                .flatMap(part -> Stream.concat(
-                        Stream.of(key(part)),
-                        Stream.concat(part.aliases().stream(), directory.formerNamesOf(part).stream())
-                                .map(this::plain)));
-        String fullName = parts.stream().map(part -> plain(part.name())).collect(Collectors.joining());
-        return others.collect(Collectors.joining(" ", fullName + " ", ""));
+        return known;
+    }
+
+    private Names extend(Names outer, Place place) {
+        StringBuilder others = new StringBuilder(outer.others).append(' ').append(key(place));
+        place.aliases().forEach(alias -> others.append(' ').append(plain(alias)));
+        directory.formerNamesOf(place).forEach(name -> others.append(' ').append(plain(name)));
+        return new Names(outer.full + plain(place.name()), others.toString());
     }
 
     private String key(Place place) {

@@ -3,6 +3,7 @@ package org.bandeng.inbox.picker.web;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
 import org.bandeng.chinese.Excerpt;
@@ -81,7 +82,8 @@ class PickerController {
                             && (parent == 0 || new PlaceId(parent).equals(place.parent()));
                     List<Place> found = search.places(offered);
                     model.addAttribute("shorthands", several ? search.shorthands(known.getT3()) : List.of());
-                    return options("places", found.isEmpty() ? read(typed, known.getT1(), offered) : found, model);
+                    List<Place> listed = found.isEmpty() ? read(typed, known.getT1(), offered) : found;
+                    return options("places", listed.stream(), listed.size(), model);
                 });
     }
 
@@ -104,13 +106,13 @@ class PickerController {
                 .flatMap(known -> (among == Group.EVERYBODY ? staff.all() : staff.findActive())
                         .filter(member -> among.has(member, known))
                         .collectList()
-                        .map(members -> known.search(members, Excerpt.start(text, MAX_TEXT))))
-                .map(found -> options("people", found, model));
+                        .map(members -> known.search(members, Excerpt.start(text, MAX_TEXT)))
+                        .map(found -> options("people", found.stream().map(known::describe), found.size(), model)));
     }
 
-    private static String options(String fragment, List<?> found, Model model) {
-        model.addAttribute("found", found.stream().limit(MAX_OPTIONS).toList())
-                .addAttribute("more", Math.max(0, found.size() - MAX_OPTIONS));
+    private static String options(String fragment, Stream<?> found, int count, Model model) {
+        model.addAttribute("found", found.limit(MAX_OPTIONS).toList())
+                .addAttribute("more", Math.max(0, count - MAX_OPTIONS));
         return "inbox/picker-options :: " + fragment;
     }
 }

@@ -89,6 +89,15 @@ abstract class CompanyStories extends TownStories {
         organisations.saveEmployers(employers).block();
     }
 
+    static long placeId(String fullName) {
+        return program.bean(PlaceRepository.class).directory().block().places().stream()
+                .filter(place -> place.fullName().equals(fullName))
+                .findFirst()
+                .orElseThrow()
+                .id()
+                .value();
+    }
+
     static StaffId id(String name) {
         return new StaffId(Long.parseLong(staffId(name)));
     }

@@ -109,10 +109,10 @@ class FirstDaysIT {
         desk.type("#new-name", "刘洋");
         desk.type("#new-password", Staff.PASSWORD);
         desk.fill("#new-role", "dispatcher");
-        desk.type("#new-scope", "桂花苑1号楼");
+        desk.pick("#new-account [role=combobox]", "桂花苑1号楼");
         desk.press("添加员工");
         desk.awaitWords("main", "已添加");
-        assertThat(desk.script("return document.querySelector('.rights input[name=scope]').value"))
+        assertThat(desk.script("return document.querySelector('.account-rights .picker-chips').textContent"))
                 .isEqualTo("桂花苑1号楼");
     }
 

@@ -22,7 +22,7 @@ class OrganisationsMigrationIT {
                 (1, null, 'compound', '北苑', '长庆物业'), (2, 1, 'building', '1号楼', null), (3, 1, 'building', '2号楼', '无物业'),
                 (4, null, 'compound', '家属院', null), (5, 4, 'building', '1号楼', '无物业'), (6, null, 'compound', '老街', '石油社区居委会');
             insert into resident (id, open_id, account) overriding system value values (1, 'o1', 'gh');
-            insert into staff (name, role) values ('韩经理', 'steward');
+            insert into staff (name, role, invitation, invited_until) values ('韩经理', 'steward', 'hash', '2027-01-15 12:00Z');
             insert into ticket (id, number, resident_id, category, title, summary, words, place_id, place_text, urgent, status, level, office,
                                 due_at, resolve_by, version, opened_at, updated_at) overriding system value
             select id, 1000 + id, 1, category, '', '', '', 2, '', false, 'dispatched', level, office, now(), now(), 2, now(), now()
@@ -67,6 +67,7 @@ class OrganisationsMigrationIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             id, name, kind, checked from organisation | (1,,community,t) (2,长庆物业,company,f) (3,无物业,company,f) (4,石油社区居委会,community,f)
+            hash, valid_until = '2027-01-15 12:00Z', issuer_id from link_code | (hash,t,)
             id, organisation_at(id) from place | (1,2) (2,2) (3,3) (4,) (5,) (6,4)
             id, organisation_id, company_id, about_company from ticket | (1,2,2,f) (2,,2,f) (3,,,t) (4,2,2,f) (5,,,f) (6,,2,f)
             id, office from ticket where id in (2, 5) | (2,社区服务中心) (5,红管家)

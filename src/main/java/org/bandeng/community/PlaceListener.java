@@ -18,6 +18,12 @@ public interface PlaceListener {
         public static final String TABLE =
                 " unnest($1::bigint[], $2::bigint[], $3::text[], $4::text[]) moved(old_id, new_id, old_name, new_name) ";
 
+        /** Returns what follows {@code set} to move the places in an array column. It takes {@link #parameters()}. */
+        public static String ofArray(String column) {
+            return " %1$s = array(select coalesce(new_id, one) from unnest(%1$s) one left join %2$s on old_id = one) where %1$s && $1::bigint[]"
+                    .formatted(column, TABLE);
+        }
+
         public Object[] parameters() {
             return new Object[] {
                 all.stream().map(move -> move.before.id()).toList(),

@@ -6,7 +6,6 @@ import java.util.List;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.data.Sql;
 import org.bandeng.data.Write;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -90,10 +89,11 @@ public class ResidentRepository {
     }
 
     /** Returns the followers who live within a place; null is the whole community. */
-    public Flux<ResidentId> followersWithin(@Nullable PlaceId place) {
+    public Flux<ResidentId> followersWithin(Area area) {
         return sql.query(ResidentId.class, """
                 select id from resident
-                where followed and not moved_away and erased_at is null and ($1::bigint is null or home_id in (select places_within($1)))""", new Object[] {place});
+                where followed and not moved_away and erased_at is null
+                    and ($1 or home_id in (select places_within(one) from unnest($2::bigint[]) one))""", area.isEverywhere(), area.places());
     }
 
     /** Returns those of the given residents who follow the account and live in a scope. */

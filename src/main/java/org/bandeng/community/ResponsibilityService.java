@@ -3,6 +3,7 @@ package org.bandeng.community;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Decides whether a staff member is responsible for a place. */
@@ -12,6 +13,15 @@ public class ResponsibilityService {
 
     private final AreaRoleRepository areaRoles;
     private final ScopeRepository scopes;
+
+    /** Returns whether a staff member is responsible for every place of an area. */
+    public Mono<Boolean> isResponsibleForAll(StaffMember member, Area area, PlaceDirectory directory) {
+        return area.isEverywhere()
+                ? isResponsible(member, null, directory)
+                : Flux.fromIterable(area.places())
+                        .concatMap(place -> isResponsible(member, place, directory))
+                        .all(has -> has);
+    }
 
     /**
      * Checks a steward's area roles, or the scope of any other staff member.

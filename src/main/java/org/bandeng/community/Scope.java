@@ -60,6 +60,11 @@ public final class Scope {
         return places == null || (place != null && places.contains(place));
     }
 
+    /** Returns whether it has every place of another scope. */
+    public boolean containsAll(Scope other) {
+        return places == null || (other.places != null && places.containsAll(other.places));
+    }
+
     /** Returns the place ids as an SQL parameter; empty for the whole community. */
     public Long[] ids() {
         return places == null

@@ -1,5 +1,6 @@
 package org.bandeng.community;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
@@ -8,13 +9,41 @@ import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Mono;
 
-/** Knows which links between staff and their WeChat lead nowhere, after unfollowing or a change of the official account. */
+/**
+ * Knows which links between staff and their WeChat lead nowhere, after unfollowing or a change of the official account, and who may
+ * invite whom.
+ */
 @Repository
 @RequiredArgsConstructor
 public class StaffLinks {
 
     private final Sql sql;
     private final DirectoryCache cache;
+    private final StaffRepository staff;
+    private final ScopeRepository scopes;
+    private final AreaRoleRepository areaRoles;
+    private final PlaceRepository places;
+
+    /** Returns the rule that says whom a colleague may invite now; empty if the colleague has left. */
+    public Mono<LinkRule> ruleFor(StaffId issuer) {
+        // One after the other, because a turn's transaction has one connection.
+        return staff.findActive()
+                .filter(member -> member.id().equals(issuer))
+                .next()
+                .flatMap(member -> workAreas()
+                        .flatMap(areas -> scopesOfAccounts()
+                                .flatMap(known -> unfollowed().map(gone -> new LinkRule(member, areas, known, gone)))));
+    }
+
+    public Mono<WorkAreas> workAreas() {
+        return Mono.defer(areaRoles::assignments).zipWhen(_ -> places.directory(), WorkAreas::new);
+    }
+
+    private Mono<Map<StaffId, Scope>> scopesOfAccounts() {
+        return staff.withAccounts()
+                .concatMap(account -> scopes.of(account.id()).map(scope -> Map.entry(account.id(), scope)))
+                .collectMap(Map.Entry::getKey, Map.Entry::getValue);
+    }
 
     /** Returns the staff who have unfollowed the account. Their link works again if they follow before they are erased. */
     public Mono<Set<StaffId>> unfollowed() {
@@ -44,8 +73,8 @@ public class StaffLinks {
 
     /** Counts the staff who are linked only at another account and have no code to link again. */
     public Mono<Long> countToInviteAgain() {
-        return sql.queryFirst(
-                Long.class,
-                "select count(*) from staff where resident_id is null and former_resident_id is not null and invitation is null");
+        return sql.queryFirst(Long.class, """
+                select count(*) from staff where resident_id is null and former_resident_id is not null
+                    and id not in (select staff_id from link_code)""");
     }
 }

@@ -135,8 +135,9 @@ public class StaffRepository implements PersonalDataStore {
     /** Deactivates a staff member, who can then neither log in nor receive assignments. A trigger deletes their API tokens and webhooks. */
     public Mono<Void> deactivate(StaffId id) {
         return sql.execute("""
-                        update staff set left_at = $1, resident_id = null, invitation = null, invited_until = null,
-                    former_resident_id = null, phone = null, wecom_user = null, link_version = link_version + 1
+                        with codes as (delete from link_code where staff_id = $2)
+                        update staff set left_at = $1, resident_id = null,
+                            former_resident_id = null, phone = null, wecom_user = null, link_version = link_version + 1
                         where id = $2 and left_at is null""", clock.instant(), id).then(cache.changed(Part.STAFF));
     }
 

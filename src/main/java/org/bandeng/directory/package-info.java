@@ -18,6 +18,7 @@
             "ticket",
             "ticket :: routing",
             "ui",
+            "wechat",
             "wechat :: wecom"
         })
 @NullMarked

@@ -110,7 +110,7 @@ class BenchActionExecutor implements DialogActionExecutor {
     }
 
     private Mono<String> support(Topic topic, MessageContext context) {
-        if (!context.livesAt(topic.placeId())) {
+        if (!topic.area().contains(context.resident().home(), context.directory())) {
             return Mono.just(context.home() == null ? "home" : "outside");
         }
         return topics.entries(topic.id(), TopicEntry.Kind.FOR)

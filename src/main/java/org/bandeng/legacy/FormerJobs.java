@@ -61,7 +61,7 @@ class FormerJobs implements JobHandler {
                 .switchIfEmpty(Mono.fromSupplier(() -> news(topic)))
                 .flatMap(news -> latest.filter(poll -> poll.audience() == Poll.Audience.SAMPLE)
                         .map(poll -> notifications.send(polls.sample(poll), news))
-                        .defaultIfEmpty(notifications.broadcast(topic.placeId(), List.of(), news))
+                        .defaultIfEmpty(notifications.broadcast(topic.area(), List.of(), List.of(), List.of(), news))
                         .flatMap(sending -> sending));
     }
 

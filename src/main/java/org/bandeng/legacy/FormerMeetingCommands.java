@@ -156,7 +156,7 @@ class FormerMeetingCommands implements ChatFeature {
     private Mono<Notice> openTopic(Said said, Line line) {
         String words = SPEAKER.matcher(line.words()).replaceFirst("");
         String title = MeetingLines.title(words);
-        Topic.Draft draft = new Topic.Draft(said.topic.forum(), false, said.topic.placeId(), title, "");
+        Topic.Draft draft = new Topic.Draft(said.topic.forum(), false, title, "", said.topic.area());
         return title.isEmpty()
                 ? Mono.just(Notice.of("former-remark-how"))
                 : service.open(draft, said.chair.id(), List.of(), null, null)

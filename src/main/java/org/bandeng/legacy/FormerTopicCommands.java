@@ -71,7 +71,7 @@ class FormerTopicCommands implements ChatFeature {
                         .filterWhen(this::takesActionItems)
                         .filterWhen(topic -> member.id().equals(topic.convenorId())
                                 ? Mono.just(true)
-                                : responsibility.isResponsible(member, topic.placeId(), context.directory()))
+                                : responsibility.isResponsibleForAll(member, topic.area(), context.directory()))
                         .flatMap(topic -> topics.addEntry(topic.id(), TopicEntry.Kind.RESOLUTION, arguments.words())
                                 .then(meetings.resolutions(topic, member))
                                 .delayUntil(items -> service.decide(topic.id(), "", items, Actor.of(member))))

@@ -66,7 +66,7 @@ public class MonthlyMeetings implements JobHandler {
             day = day.plusMonths(1);
         }
         Topic.Meeting next = new Topic.Meeting(day.toInstant(), last.venue());
-        Topic.Draft draft = new Topic.Draft(topic.forum(), false, topic.placeId(), topic.title(), topic.description());
+        Topic.Draft draft = new Topic.Draft(topic.forum(), false, topic.title(), topic.description(), topic.area());
         return service.open(draft, convenor, List.of(), next, null).flatMap(opened -> repeat(opened.id(), next));
     }
 }

@@ -36,7 +36,7 @@ class SupportCommand implements ChatFeature {
         return topics.find(arguments.number())
                 .filter(topic -> !topic.closed()
                         && (topic.isActive() || topic.status() == Topic.Status.PROPOSED)
-                        && context.livesAt(topic.placeId()))
+                        && topic.area().contains(context.resident().home(), context.directory()))
                 .delayUntil(topic -> topics.entries(topic.id(), TopicEntry.Kind.FOR)
                         .any(entry -> context.sender().equals(entry.residentId()))
                         .filter(already -> !already)

@@ -3,6 +3,7 @@ package org.bandeng.notification;
 import java.util.List;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.Area;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -123,23 +124,17 @@ public class NotificationService {
 
     /** Also notifies some residents who count as living at the place, although their address does not say so. */
     public Mono<Void> broadcast(@Nullable PlaceId place, List<ResidentId> first, List<ResidentId> also, Notice notice) {
-        return broadcast(place, first, also, List.of(), notice);
+        return broadcast(Area.of(place), first, also, List.of(), notice);
     }
 
-    /** Leaves out some of the residents who live at the place. */
+    /** Notifies the residents of an area, except some. One row serves all its places, so that nobody is told twice. */
     public Mono<Void> broadcast(
-            @Nullable PlaceId place,
-            List<ResidentId> first,
-            List<ResidentId> also,
-            List<ResidentId> except,
-            Notice notice) {
+            Area area, List<ResidentId> first, List<ResidentId> also, List<ResidentId> except, Notice notice) {
         return sql.execute(
-                "insert into broadcast (place_id, first_ids, also_ids, except_ids, notification) values ($1, $2::bigint[], $3::bigint[], $4::bigint[], $5::jsonb)",
-                place,
-                first,
-                also,
-                except,
-                json.writeValueAsString(render(notice)));
+                """
+                insert into broadcast (place_id, first_ids, also_ids, except_ids, notification)
+                values ($1, $3::bigint[], $4::bigint[] || array(select id from resident
+                    where home_id in (select places_within(one) from unnest($2::bigint[]) one)), $5::bigint[], $6::jsonb)""", area.first(), area.further(), first, also, except, json.writeValueAsString(render(notice)));
     }
     /** Drops the waiting broadcasts of the notice with this name and {@code number}, and returns whether there were any. */
     public Mono<Boolean> withdrawBroadcasts(String notice, long number) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.bandeng.activity.Activity;
+import org.bandeng.community.Area;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Scope;
@@ -46,7 +47,7 @@ public record Outage(long id, Activity.Status status, String venue, String progr
 
         /** Returns whether all of a place is affected; null is an unknown place. */
         public boolean covers(@Nullable PlaceId place, PlaceDirectory directory) {
-            return places.isEmpty() || places.stream().anyMatch(area -> directory.contains(area, place));
+            return new Area(places).contains(place, directory);
         }
 
         /** Returns whether a part of a place may be affected. An unknown place may be anywhere. */
@@ -68,7 +69,7 @@ public record Outage(long id, Activity.Status status, String venue, String progr
 
         /** Returns whether a scope has all affected places. */
         public boolean isWithin(Scope scope) {
-            return places.isEmpty() ? scope.isEverywhere() : places.stream().allMatch(scope::contains);
+            return new Area(places).isWithin(scope);
         }
     }
 

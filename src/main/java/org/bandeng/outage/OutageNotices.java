@@ -4,17 +4,15 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.ChineseDates;
-import org.bandeng.community.Place;
-import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.Area;
+import org.bandeng.community.PlaceNames;
 import org.bandeng.community.Utility;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NoticeSource;
@@ -128,17 +126,8 @@ public class OutageNotices {
                         : ChineseDates.format(end));
     }
 
-    /** Lists the places, and names an enclosing one only once: 幸福里3号楼、4号楼. */
-    String venue(Outage.Terms terms, PlaceDirectory directory) {
-        List<String> names = new ArrayList<>();
-        Place last = null;
-        for (Place place : terms.places().stream()
-                .flatMap(id -> directory.place(id).stream())
-                .toList()) {
-            names.add(last != null && Objects.equals(last.parent(), place.parent()) ? place.name() : place.fullName());
-            last = place;
-        }
-        return names.isEmpty() ? text(Notice.of("outage-everywhere")) : String.join("、", names);
+    String venue(Outage.Terms terms, PlaceNames names) {
+        return terms.places().isEmpty() ? text(Notice.of("outage-everywhere")) : names.of(new Area(terms.places()));
     }
 
     private LocalDateTime local(Instant time) {

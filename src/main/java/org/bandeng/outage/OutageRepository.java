@@ -148,8 +148,7 @@ public class OutageRepository implements OutageSource, PlaceListener {
     @Override
     public Mono<Void> placesMoved(Moves moves) {
         return sql.execute(
-                "update activity set place_ids = array(select coalesce(new_id, one) from unnest(place_ids) one left join"
-                        + Moves.TABLE + "on old_id = one) where place_ids && $1::bigint[]",
+                "update activity set" + Moves.ofArray("place_ids"),
                 moves.merges().parameters());
     }
 }

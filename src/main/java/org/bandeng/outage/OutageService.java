@@ -13,7 +13,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.activity.Activity;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
-import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.PlaceNaming;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.JobHandler;
 import org.bandeng.data.JobScheduler;
@@ -39,7 +39,7 @@ public class OutageService implements JobHandler {
     private final OutageNotices notices;
     private final NotificationService notifications;
     private final OutageNotifications residents;
-    private final PlaceRepository places;
+    private final PlaceNaming naming;
     private final JobScheduler scheduler;
     private final Clock clock;
 
@@ -52,31 +52,29 @@ public class OutageService implements JobHandler {
      */
     @Transactional
     public Mono<Outage> announce(Outage.Terms terms, @Nullable StaffId organizer) {
-        return places.directory().flatMap(directory -> {
-            Outage.Terms valid = validated(terms, directory);
+        return naming.current().flatMap(names -> {
+            Outage.Terms valid = validated(terms, names.directory());
             String title = notices.text(valid.utility(), "title");
             return outages.lockAll()
                     .thenMany(Flux.defer(outages::current))
                     .filter(known -> known.terms().equals(valid))
                     .next()
-                    .switchIfEmpty(Mono.defer(
-                            () -> outages.insert(valid, title, notices.venue(valid, directory), organizer)
-                                    .delayUntil(outage -> publish(OutageNews.ANNOUNCED, outage))));
+                    .switchIfEmpty(Mono.defer(() -> outages.insert(valid, title, notices.venue(valid, names), organizer)
+                            .delayUntil(outage -> publish(OutageNews.ANNOUNCED, outage))));
         });
     }
 
     /** Replaces the places, times and description, also shortly after the end. Those who heard of the former ones are told too. */
     @Transactional
     public Mono<Outage> change(long id, Outage.Terms terms) {
-        return places.directory()
-                .flatMap(directory -> lock(id, outage -> outage.isChangeableAt(clock.instant()))
+        return naming.current()
+                .flatMap(names -> lock(id, outage -> outage.isChangeableAt(clock.instant()))
                         .flatMap(before -> {
-                            Outage.Terms valid = validated(terms, directory);
+                            Outage.Terms valid = validated(terms, names.directory());
                             require(valid.utility() == before.terms().utility(), "invalid", "utility");
                             require(!valid.equals(before.terms()), "outage-unchanged", "");
                             String note = notifications.text(notices.notice("outage-before", before));
-                            return outages.update(
-                                    id, Activity.Status.OPEN, valid, notices.venue(valid, directory), note);
+                            return outages.update(id, Activity.Status.OPEN, valid, notices.venue(valid, names), note);
                         })
                         .delayUntil(outage -> publish(OutageNews.CHANGED, outage)));
     }

@@ -3,13 +3,15 @@ package org.bandeng.poll;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.bandeng.community.Area;
 import org.bandeng.community.PlaceId;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A question with options.
  *
- * @param placeId whose residents are asked; null: the whole community
+ * @param placeId the first place of its {@link #area}; null: the whole community
+ * @param furtherPlaceIds the other places
  * @param multiple whether each option is approved by itself
  * @param named whether the published list names the home of each ballot
  * @param electorate how many may answer; 0: not known
@@ -20,6 +22,7 @@ public record Poll(
         long id,
         long topicId,
         @Nullable PlaceId placeId,
+        List<Long> furtherPlaceIds,
         String question,
         List<String> options,
         boolean multiple,
@@ -41,6 +44,11 @@ public record Poll(
         SAMPLE,
         /** Those at the meeting raise their hands. Nobody is notified. */
         MEETING
+    }
+
+    /** Returns the places whose residents are asked. */
+    public Area area() {
+        return Area.of(placeId, furtherPlaceIds);
     }
 
     public boolean binding() {

@@ -36,6 +36,7 @@ class PollPlaceListener implements PlaceListener {
         return sql.execute(
                         "update poll set place_id = new_id from" + Moves.TABLE + "where place_id = old_id",
                         merges.parameters())
+                .then(sql.execute("update poll set" + Moves.ofArray("further_place_ids"), merges.parameters()))
                 .then(sql.execute("""
                         with keys as (select distinct on (poll_id, new_key) poll_id, household as old_key,
                                 new_id || substr(household, strpos(household, ':')) as new_key

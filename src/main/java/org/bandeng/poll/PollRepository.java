@@ -79,8 +79,10 @@ public class PollRepository implements PersonalDataStore, ParticipationSource {
 
     Mono<Poll> insert(long topic, Poll poll) {
         return sql.queryFirst(Poll.class, """
-                insert into poll (topic_id, place_id, question, options, multiple, audience, named, electorate, quorum, majority, closes_at)
-                values (:topic_id, :place_id, :question, :options, :multiple, :audience, :named, :electorate, :quorum, :majority, :closes_at)
+                insert into poll (topic_id, place_id, further_place_ids, question, options, multiple, audience, named, electorate,
+                    quorum, majority, closes_at)
+                values (:topic_id, :place_id, :further_place_ids::bigint[], :question, :options, :multiple, :audience, :named,
+                    :electorate, :quorum, :majority, :closes_at)
                 on conflict do nothing returning *""", SqlParameters.of(poll).with("topic_id", topic));
     }
 

@@ -70,7 +70,7 @@ public class PollService {
                 .switchIfEmpty(ValidationException.error("poll-open"))
                 .delayUntil(poll -> sample
                         ? residents
-                                .followersWithin(poll.placeId())
+                                .followersWithin(poll.area())
                                 .collectList()
                                 .flatMapMany(candidates -> polls.draw(poll, candidates, properties.samplesAMonth()))
                                 .switchIfEmpty(ValidationException.error("nobody-to-ask"))
@@ -107,11 +107,11 @@ public class PollService {
         }
         boolean known = poll.audience() == Poll.Audience.HOMES
                 ? Household.isKnown(resident, directory)
-                : (poll.placeId() == null && !resident.movedAway()) || resident.home() != null;
+                : (poll.area().isEverywhere() && !resident.movedAway()) || resident.home() != null;
         if (!known) {
             return Mono.just(Outcome.ADDRESS_NEEDED);
         }
-        return directory.contains(poll.placeId(), resident.home()) ? Mono.empty() : Mono.just(Outcome.NOT_ASKED);
+        return poll.area().contains(resident.home(), directory) ? Mono.empty() : Mono.just(Outcome.NOT_ASKED);
     }
 
     private Mono<Vote> count(Poll poll, Resident resident, List<Integer> options, PlaceDirectory directory) {
@@ -162,7 +162,7 @@ public class PollService {
                 .flatMap(directory -> lockOpen(id).flatMap(poll -> {
                     if (door == null
                             || !FlatAddress.isDoor(door, directory)
-                            || !directory.contains(poll.placeId(), door.id())) {
+                            || !poll.area().contains(door.id(), directory)) {
                         throw new ValidationException("door", "place");
                     }
                     String household = poll.audience() == Poll.Audience.HOMES

@@ -93,7 +93,20 @@ class CommunitySteps {
                 decided ? cursor.due.plusDays(1) : playback.end().plus(POLL_RUNS_ON);
         Instant closes = OnHold.evening(lastDay.toLocalDate(), clock.getZone());
         return new Poll(
-                0, 0, null, step.text(), step.rest(), false, Poll.Audience.RESIDENTS, false, 0, 0, 50, closes, false);
+                0,
+                0,
+                null,
+                List.of(),
+                step.text(),
+                step.rest(),
+                false,
+                Poll.Audience.RESIDENTS,
+                false,
+                0,
+                0,
+                50,
+                closes,
+                false);
     }
 
     private Mono<Void> vote(Poll poll, SampleStory.Step step, Playback playback) {

@@ -11,12 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.Area;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -127,13 +131,7 @@ public class MeetingService implements JobHandler {
                 .flatMap(all -> roles.assignments().zipWith(places.directory(), (assignments, directory) -> {
                     Map<String, StaffMember> people = new LinkedHashMap<>();
                     all.forEach(member -> people.put(member.name(), member));
-                    assignments
-                            .staffCovering(
-                                    Optional.ofNullable(topic.placeId())
-                                            .flatMap(directory::place)
-                                            .orElse(null),
-                                    directory)
-                            .stream()
+                    covering(topic.area(), assignments, directory)
                             .filter(member -> people.containsKey(member.name()))
                             .flatMap(member -> assignments.of(member.id()).stream())
                             .forEach(role ->
@@ -141,6 +139,14 @@ public class MeetingService implements JobHandler {
                     return people;
                 }));
     }
+
+    private static Stream<StaffMember> covering(Area area, RoleAssignments assignments, PlaceDirectory directory) {
+        Place around = Optional.ofNullable(area.enclosingPlace(directory))
+                .flatMap(directory::place)
+                .orElse(null);
+        return assignments.staffCovering(around, directory).stream();
+    }
+
     /** Makes a ticket of a line of the minutes; empty if it has one. The rules dispatch it like any report. */
     @Transactional
     public Mono<Ticket> report(Topic topic, TopicEntry line, Actor actor, boolean urgent) {
@@ -155,9 +161,10 @@ public class MeetingService implements JobHandler {
         return places.directory()
                 .flatMap(directory -> {
                     List<Place> named = dialogs.release().placeIn(line.content(), directory).places().stream()
-                            .filter(each -> directory.contains(topic.placeId(), each.id()))
+                            .filter(each -> topic.area().contains(each.id(), directory))
                             .toList();
-                    PlaceId place = named.size() == 1 ? named.get(0).id() : topic.placeId();
+                    PlaceId place =
+                            named.size() == 1 ? named.get(0).id() : topic.area().enclosingPlace(directory);
                     return contacts.addOffice(notices.forums().nameOf(topic.forum()))
                             .map(office -> new NewTicket(
                                     office,

@@ -2,6 +2,8 @@ package org.bandeng.topic;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import org.bandeng.community.Area;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffId;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param id the number that people see
  * @param forum an id of {@code forums.yaml}; the label of a closed topic, such as 调解
  * @param closed whether only participants see it
- * @param placeId whose residents it concerns; null: the whole community
+ * @param placeId the first place of its {@link #area}; null: the whole community
+ * @param furtherPlaceIds the places that it concerns besides the first
  * @param chairId who holds its meeting right now; null: no meeting is open
  * @param decision of a closed topic: the terms that the parties are asked to confirm
  * @param notified how many notifications residents got
@@ -22,6 +25,7 @@ public record Topic(
         String forum,
         boolean closed,
         @Nullable PlaceId placeId,
+        List<Long> furtherPlaceIds,
         String title,
         String description,
         Status status,
@@ -49,10 +53,20 @@ public record Topic(
         DECLINED
     }
     /** What a new topic is about. */
-    public record Draft(
-            String forum, boolean closed, @Nullable PlaceId place, String title, String description) {}
+    public record Draft(String forum, boolean closed, String title, String description, Area area) {
+
+        /** Creates a draft for one place; null is the whole community. */
+        public Draft(String forum, boolean closed, @Nullable PlaceId place, String title, String description) {
+            this(forum, closed, title, description, Area.of(place));
+        }
+    }
     /** When and where people meet. */
     public record Meeting(Instant at, String venue) {}
+
+    /** Returns the places whose residents it concerns. */
+    public Area area() {
+        return Area.of(placeId, furtherPlaceIds);
+    }
 
     public boolean isPublic() {
         return !closed && status != Status.PROPOSED && status != Status.DECLINED;

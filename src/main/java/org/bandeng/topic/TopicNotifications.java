@@ -187,7 +187,7 @@ public class TopicNotifications {
                 .flatMap(asked -> involved(topic)
                         .filter(each -> !asked.contains(each))
                         .collectList()
-                        .flatMap(first -> notifications.broadcast(topic.placeId(), first, List.of(), asked, notice)));
+                        .flatMap(first -> notifications.broadcast(topic.area(), first, List.of(), asked, notice)));
     }
     /** The reporters and the participants of a topic. */
     private Flux<ResidentId> involved(Topic topic) {
@@ -224,7 +224,7 @@ public class TopicNotifications {
     }
     /** Whether a resident lives where the topic applies, has reported its problem, or takes part. */
     public Mono<Boolean> concerns(Topic topic, Resident resident, PlaceDirectory directory) {
-        return directory.contains(topic.placeId(), resident.home())
+        return topic.area().contains(resident.home(), directory)
                 ? Mono.just(true)
                 : involved(topic).hasElement(resident.id());
     }

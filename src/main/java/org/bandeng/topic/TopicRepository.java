@@ -57,7 +57,7 @@ public class TopicRepository implements PlaceListener {
         return sql.query(Topic.class, """
                 select * from topic t where $4 in (0, id) and case
                     when closed then convenor_id = $1 or exists (select 1 from topic_participant where topic_id = t.id and staff_id = $1)
-                    else $2 or place_id is null or place_id = any($3) end
+                    else $2 or place_id is null or place_id = any($3) or further_place_ids && $3::bigint[] end
                 order by status in ('done', 'dropped', 'declined'), updated_at desc, id desc limit 300""", staff, scope.isEverywhere(), scope.ids(), id);
     }
     /** Returns the topics that concern a resident now or ended within two weeks, undecided ones first. */
@@ -73,7 +73,8 @@ public class TopicRepository implements PlaceListener {
         return sql.query(Topic.class, """
                 select * from topic t where (status in ('proposed', 'open', 'decided') or updated_at > $3 - interval '14 days')
                     and (exists (select 1 from topic_participant where topic_id = t.id and resident_id = $1) or id = any($4::bigint[])
-                        or not closed and status not in ('proposed', 'declined') and (place_id is null or $2::bigint in (select places_within(place_id))))
+                        or not closed and status not in ('proposed', 'declined') and (place_id is null
+                            or $2::bigint in (select places_within(one) from unnest(place_id || further_place_ids) one)))
                 order by status <> 'open', updated_at desc, id desc""", resident.id(), resident.home(), clock.instant(), asColleague);
     }
     /** Returns the topics whose meeting is open or within twelve hours, the nearest first. */
@@ -93,16 +94,28 @@ public class TopicRepository implements PlaceListener {
         return sql.queryFirst(
                 Topic.class,
                 """
-                insert into topic (forum, closed, place_id, title, description, convenor_id, status, opened_at, updated_at)
-                values (:forum, :closed, :place, :title, :description, :convenor,
+                insert into topic (forum, closed, place_id, further_place_ids, title, description, convenor_id, status, opened_at, updated_at)
+                values (:forum, :closed, :place, :further::bigint[], :title, :description, :convenor,
                     case when :convenor::bigint is null then 'proposed' else 'open' end, :now, :now) returning *""",
-                SqlParameters.of(draft).with("convenor", convenor).with("now", clock.instant()));
+                SqlParameters.of(draft)
+                        .with("place", draft.area().first())
+                        .with("further", draft.area().further())
+                        .with("convenor", convenor)
+                        .with("now", clock.instant()));
     }
 
     Mono<Topic> describe(long id, Topic.Draft draft, StaffId convenor) {
-        return update(id, """
+        return update(
+                id,
+                """
                 forum = $3, place_id = $4, title = $5, description = $6, convenor_id = coalesce(convenor_id, $7),
-                status = replace(status, 'proposed', 'open')""", draft.forum(), draft.place(), draft.title(), draft.description(), convenor);
+                further_place_ids = $8::bigint[], status = replace(status, 'proposed', 'open')""",
+                draft.forum(),
+                draft.area().first(),
+                draft.title(),
+                draft.description(),
+                convenor,
+                draft.area().further());
     }
 
     Mono<Topic> takeUp(long id, StaffId convenor) {
@@ -316,8 +329,8 @@ public class TopicRepository implements PlaceListener {
 
     @Override
     public Mono<Void> placesMoved(Moves moves) {
-        return sql.execute(
-                "update topic set place_id = new_id from" + Moves.TABLE + "where place_id = old_id",
-                moves.merges().parameters());
+        Object[] merges = moves.merges().parameters();
+        return sql.execute("update topic set place_id = new_id from" + Moves.TABLE + "where place_id = old_id", merges)
+                .then(sql.execute("update topic set" + Moves.ofArray("further_place_ids"), merges));
     }
 }

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.ChineseDates;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.JobHandler;
@@ -61,6 +62,7 @@ public class TopicService implements JobHandler {
     private final PollRepository polls;
     private final PlannedTicketService plannedTickets;
     private final TicketService tickets;
+    private final PlaceRepository places;
     private final SurveyService surveys;
     private final JobScheduler scheduler;
     private final ObjectProvider<PollListener> pollListeners;
@@ -240,16 +242,16 @@ public class TopicService implements JobHandler {
                 : notices.notice("topic-action-item-followed-summary", topic).with("note", actionItem.owner());
         String summary = notifications.text(
                 wording.with("text", actionItem.content()).with("due", ChineseDates.format(actionItem.dueOn())));
-        return plannedTickets
-                .open(
+        return places.directory()
+                .flatMap(directory -> plannedTickets.open(
                         new PlannedTicketService.Plan(
                                 notices.forums().nameOf(topic.forum()),
                                 notifications.text(Notice.of("topic-action-item-title")),
                                 summary,
-                                topic.placeId(),
+                                topic.area().enclosingPlace(directory),
                                 actionItem.assignee().id(),
                                 actionItem.dueOn()),
-                        actor)
+                        actor))
                 .flatMap(ticket -> topics.addActionItem(topic.id(), actionItem, ticket.number()));
     }
     /** Strikes an action item for a public reason, and withdraws its ticket. */

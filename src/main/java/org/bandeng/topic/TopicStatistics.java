@@ -35,7 +35,7 @@ public class TopicStatistics {
         return sql.query(Topic.class, """
                 select * from topic where not closed and opened_at < $2
                     and (status in ('open', 'decided') or status in ('done', 'dropped') and updated_at >= $1)
-                    and ($3 or place_id is null or place_id = any($4))
+                    and ($3 or place_id is null or place_id = any($4) or further_place_ids && $4::bigint[])
                 order by id""", from, until, scope.isEverywhere(), scope.ids())
                 .concatMap(this::digest);
     }

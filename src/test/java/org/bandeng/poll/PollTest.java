@@ -40,6 +40,7 @@ class PollTest {
                 1,
                 1,
                 null,
+                List.of(),
                 "空地做什么？",
                 List.of("花园", "车棚", "球场"),
                 multiple,

@@ -60,6 +60,7 @@ class SecretTallyTest {
                 1,
                 1,
                 null,
+                List.of(),
                 "装不装",
                 List.of("装", "不装"),
                 false,

@@ -29,6 +29,7 @@ class TallyTest {
                 1,
                 1,
                 null,
+                List.of(),
                 "怎么办",
                 List.of("甲", "乙", "丙"),
                 multiple,

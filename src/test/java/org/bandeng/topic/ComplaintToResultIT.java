@@ -110,7 +110,7 @@ class ComplaintToResultIT extends TownStories {
         String topic = sends(TOPICS, "/closed", "title=空调滴水", "parties=楼上\n楼下");
         String page = topic.replace("/inbox", "/r");
         party(topic).says("跟你们交个底，4200以内都行");
-        assertThat(page(topic).select("[name=colleague]").text()).contains("陈秀英");
+        assertThat(clerk.offered(page(topic), "colleague", "").text()).contains("陈秀英");
         sends(topic, "/colleagues", "colleague=" + staffId("陈秀英"));
         hears(stewardChen, "请您指导一次调解");
         sends(topic, "/meeting", "meetingAt=" + today() + "T19:00", "venue=警务室");

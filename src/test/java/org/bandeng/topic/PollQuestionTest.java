@@ -17,7 +17,20 @@ class PollQuestionTest {
     void answersAreNumberedFromOneAsTheTallyCountsThem(boolean multiple, ChatQuestion.Type type) {
         List<String> options = List.of("车棚", "长椅");
         Poll poll = new Poll(
-                7, 3, null, "先修什么", options, multiple, Poll.Audience.HOMES, false, 0, 0, 51, Instant.EPOCH, false);
+                7,
+                3,
+                null,
+                List.of(),
+                "先修什么",
+                options,
+                multiple,
+                Poll.Audience.HOMES,
+                false,
+                0,
+                0,
+                51,
+                Instant.EPOCH,
+                false);
 
         ChatQuestion question = TopicNotifications.questionOf(poll);
 

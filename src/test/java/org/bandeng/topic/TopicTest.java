@@ -3,6 +3,7 @@ package org.bandeng.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bandeng.support.SampleTown.at;
 
+import java.util.List;
 import org.bandeng.community.StaffId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class TopicTest {
                 "bench",
                 closed,
                 null,
+                List.of(),
                 "加装车棚",
                 "",
                 status,

@@ -185,6 +185,10 @@ class SecurityConfiguration {
                         .pathMatchers("/actuator/prometheus")
                         .access((nobody, context) -> Mono.just(new AuthorizationDecision(
                                 metrics.isAllowed(context.getExchange().getRequest()))))
+                        .pathMatchers(HttpMethod.GET, "/inbox/staff")
+                        .hasRole("DISPATCHER")
+                        .pathMatchers(HttpMethod.POST, "/inbox/staff/invitations", "/inbox/staff/*/invitation")
+                        .hasRole("DISPATCHER")
                         .pathMatchers(
                                 "/inbox/staff/**",
                                 "/inbox/directory/**",

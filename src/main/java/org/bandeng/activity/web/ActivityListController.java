@@ -56,8 +56,7 @@ class ActivityListController implements TicketPanel {
         model.addAttribute("activities", activities.visibleTo(form.scope()))
                 .addAttribute("notices", notices)
                 .addAttribute("topics", decided(form))
-                .addAttribute("volunteers", volunteers.confirmed(form.scope()))
-                .addAttribute("contractors", contractors());
+                .addAttribute("volunteers", volunteers.confirmed(form.scope()));
         return "activity/list";
     }
 

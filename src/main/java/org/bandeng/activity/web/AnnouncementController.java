@@ -7,7 +7,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
 import org.bandeng.activity.Announcements;
 import org.bandeng.community.Place;
-import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceNaming;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.history.Remarks;
 import org.bandeng.data.ValidationException;
@@ -34,6 +34,7 @@ class AnnouncementController {
 
     private final Announcements announcements;
     private final PlaceRepository places;
+    private final PlaceNaming names;
     private final AccountChannels account;
     private final Remarks remarks;
 
@@ -41,7 +42,8 @@ class AnnouncementController {
     String page(Form form, Model model) {
         Flux<Announcements.Reach> latest =
                 announcements.latest(form.user().id(), form.scope()).cache();
-        model.addAttribute("where", places.directory().map(directory -> new PlaceChoice(form, directory, null)))
+        model.addAttribute("mayChooseAll", form.scope().isEverywhere())
+                .addAttribute("placeNames", names.current())
                 .addAttribute("latest", latest)
                 .addAttribute(
                         "remarks",
@@ -60,7 +62,7 @@ class AnnouncementController {
         int days = form.number("days");
         ValidationException.require(DAYS.contains(days), "invalid", "days");
         return places.directory()
-                .map(directory -> outermostTicked(form, directory))
+                .map(directory -> new PlaceChoice(form, directory).outermost())
                 .doOnNext(ticked -> AuditLog.setDetail(
                         exchange, ticked.stream().map(Place::fullName).collect(Collectors.joining("、"))))
                 .flatMap(ticked -> announcements.send(
@@ -73,20 +75,5 @@ class AnnouncementController {
         return announcements
                 .stop(form.number("id"), form.user().id(), form.scope())
                 .thenReturn(BACK);
-    }
-
-    /** Leaves out a place within another ticked one, whose residents would be told twice. */
-    private static List<Place> outermostTicked(Form form, PlaceDirectory directory) {
-        List<Place> ticked = new PlaceChoice(form, directory, null)
-                .places().stream()
-                        .distinct()
-                        .map(id -> directory
-                                .place(id)
-                                .orElseThrow(() -> new ValidationException("outage-places", "places")))
-                        .toList();
-        return ticked.stream()
-                .filter(place ->
-                        ticked.stream().noneMatch(other -> !other.equals(place) && directory.isWithin(place, other)))
-                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package org.bandeng.directory.web;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
@@ -11,6 +12,9 @@ import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.Organisation;
 import org.bandeng.community.OrganisationId;
 import org.bandeng.community.OrganisationRepository;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceId;
+import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffId;
@@ -20,6 +24,7 @@ import org.bandeng.data.ValidationException;
 import org.bandeng.directory.editor.OrganisationEditor;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.inbox.account.web.PasswordService;
+import org.bandeng.ui.Form;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.http.HttpStatus;
@@ -54,6 +59,7 @@ class StaffAccountController {
     private final TicketActions ticketActions;
     private final OrganisationRepository organisations;
     private final OrganisationEditor organisationEditor;
+    private final PlaceRepository places;
 
     /**
      * The form for creating an account.
@@ -69,6 +75,14 @@ class StaffAccountController {
             @Nullable String scope,
             @Nullable String person,
             @Nullable String employer) {
+
+        NewAccount withScope(String names) {
+            return new NewAccount(username, name, password, role, names, person, employer);
+        }
+
+        public List<String> areaNames() {
+            return new Rights(role, scope, employer).areaNames();
+        }
 
         boolean isFor(StaffMember member) {
             return member.username().isEmpty()
@@ -138,8 +152,24 @@ class StaffAccountController {
     }
 
     @PostMapping("/inbox/staff")
-    Mono<String> add(@ModelAttribute NewAccount form, ServerWebExchange exchange, Model model) {
+    Mono<String> add(@ModelAttribute NewAccount typed, Form fields, ServerWebExchange exchange, Model model) {
+        return withPicked(typed.scope(), fields).flatMap(names -> add(typed.withScope(names), exchange, model));
+    }
 
+    /** Adds the names of the picked places to the typed ones. An unknown id stays as a name, so that it is refused. */
+    private Mono<String> withPicked(@Nullable String typed, Form fields) {
+        return places.directory()
+                .map(directory -> Stream.concat(
+                                fields.numbers("places").stream()
+                                        .map(id -> directory
+                                                .place(new PlaceId(id))
+                                                .map(Place::fullName)
+                                                .orElse(id.toString())),
+                                Stream.ofNullable(typed))
+                        .collect(Collectors.joining("，")));
+    }
+
+    private Mono<String> add(NewAccount form, ServerWebExchange exchange, Model model) {
         Rights rights = new Rights(form.role(), form.scope(), "".equals(form.employer()) ? null : form.employer());
         AuditLog.setDetail(exchange, "%s: %s".formatted(form.username(), rights.describe()));
         if (!form.isComplete()) {
@@ -205,8 +235,14 @@ class StaffAccountController {
     Mono<String> change(
             @AuthenticationPrincipal StaffUser user,
             @PathVariable long id,
-            @ModelAttribute Rights form,
+            @ModelAttribute Rights typed,
+            Form fields,
             ServerWebExchange exchange) {
+        return withPicked(typed.scope(), fields)
+                .flatMap(names -> change(user, id, new Rights(typed.role(), names, typed.employer()), exchange));
+    }
+
+    private Mono<String> change(StaffUser user, long id, Rights form, ServerWebExchange exchange) {
         StaffId staff = new StaffId(id);
         if (staff.equals(user.id())) {
             return refuse("self", exchange);

@@ -1,30 +1,27 @@
 package org.bandeng.directory.web;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
+import org.bandeng.community.Area;
 import org.bandeng.community.AreaRole;
-import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.DutyHours;
-import org.bandeng.community.Grid;
-import org.bandeng.community.LinkCodes;
 import org.bandeng.community.OrganisationRepository;
-import org.bandeng.community.Place;
-import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.PlaceRepository;
-import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffContacts;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffLinks;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.community.WorkAreas;
 import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.directory.importer.DirectoryMistake;
 import org.bandeng.directory.importer.DirectoryMistakesException;
-import org.bandeng.inbox.SearchText;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.ui.Form;
 import org.bandeng.ui.Times;
@@ -36,22 +33,18 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Lists staff and manages their area roles and WeChat link codes. */
+/** Lists staff and manages their area roles. A dispatcher only reads the list, as far as their area goes. */
 @Controller
 @RequiredArgsConstructor
 class StaffController {
 
-    private static final int MAX_ROWS = 100;
+    static final String VIEW = "inbox/staff";
+
     private static final Duration RECENTLY = Duration.ofDays(30);
-    private static final String VIEW = "inbox/staff";
 
     private final StaffRepository staff;
-    private final AreaRoleRepository areaRoles;
-    private final PlaceRepository places;
-    private final LinkCodes linkCodes;
     private final StaffLinks links;
     private final DirectoryImportService files;
     private final TicketActions ticketActions;
@@ -62,14 +55,7 @@ class StaffController {
     private final OrganisationRepository organisations;
 
     /** A staff member with their area roles. */
-    record Person(StaffMember member, List<AreaRoleView> posts) {
-        private boolean matches(String text) {
-            return SearchText.isIn(member.name(), text)
-                    || posts.stream()
-                            .anyMatch(
-                                    held -> SearchText.isIn(held.scope(), text) || SearchText.isIn(held.role(), text));
-        }
-    }
+    record Person(StaffMember member, List<AreaRoleView> posts) {}
 
     /**
      * An area role formatted for display.
@@ -80,71 +66,95 @@ class StaffController {
 
     @GetMapping("/inbox/staff")
     Mono<String> page(
-            @RequestParam(defaultValue = "") String text, @RequestParam(defaultValue = "0") long login, Model model) {
+            @RequestParam(defaultValue = "") String text,
+            @RequestParam(defaultValue = "0") long place,
+            @RequestParam(defaultValue = "false") boolean unlinked,
+            @RequestParam(defaultValue = "1") int page,
+            @RequestParam(defaultValue = "0") long login,
+            Model model) {
         return staff.findActive()
                 .filter(member -> member.id().value() == login)
                 .doOnNext(member -> model.addAttribute(
                         "typed",
                         new StaffAccountController.NewAccount(
                                 null, member.name(), null, null, null, String.valueOf(login), null)))
-                .then(fill(text.strip(), model))
+                .then(fill(new StaffFilter(text, place), unlinked, page, model))
                 .thenReturn(VIEW);
     }
 
     Mono<Void> fill(String text, Model model) {
+        return fill(new StaffFilter(text, 0), false, 1, model);
+    }
+
+    private Mono<Void> fill(StaffFilter filter, boolean unlinked, int number, Model model) {
         model.addAttribute("organisations", organisations.current())
                 .addAttribute("scopes", scopes.names())
-                .addAttribute("factors", staff.withSecondFactor());
-        model.addAttribute("text", text)
-                .addAttribute("unfollowed", links.unfollowed())
+                .addAttribute("factors", staff.withSecondFactor())
+                .addAttribute("weCom", weCom.isConnected())
                 .addAttribute("gone", staff.leftSince(times.now().minus(RECENTLY)));
-        return find(text)
-                .doOnNext(found -> model.addAttribute(
-                                "people", found.stream().limit(MAX_ROWS).toList())
-                        .addAttribute("count", found.size())
-                        .addAttribute("weCom", weCom.isConnected())
-                        .addAttribute(
-                                "contacts",
-                                contacts.of(found.stream()
-                                                .limit(MAX_ROWS)
-                                                .map(person -> person.member.id())
-                                                .toList())
-                                        .collectMap(StaffContacts.Contact::id)))
+        return StaffUser.current()
+                .flatMap(user -> links.ruleFor(user.id()))
+                .zipWith(
+                        staff.findActive().collectList(),
+                        (rule, all) -> new StaffPage(filter, rule, filter.apply(all, rule), unlinked, number))
+                .doOnNext(page -> show(page, model))
                 .then();
+    }
+
+    private void show(StaffPage page, Model model) {
+        List<StaffMember> rows = page.rows();
+        model.addAttribute("list", page)
+                .addAttribute(
+                        "people",
+                        rows.stream()
+                                .map(member -> person(member, page.rule().areas()))
+                                .toList())
+                .addAttribute(
+                        "contacts",
+                        contacts.of(rows.stream().map(StaffMember::id).toList()).collectMap(StaffContacts.Contact::id));
     }
 
     /** Finds the active staff by a part of their name, role or area. */
     Mono<List<Person>> find(String text) {
-        return Mono.defer(areaRoles::assignments)
-                .flatMap(roles -> places.directory()
-                        .flatMap(directory -> staff.findActive()
-                                .map(member -> person(member, roles, directory))
-                                .filter(person -> person.matches(text))
-                                .collectList()));
+        StaffFilter filter = new StaffFilter(text, 0);
+        return links.workAreas()
+                .flatMap(areas -> staff.findActive()
+                        .filter(member -> filter.matches(member, areas))
+                        .map(member -> person(member, areas))
+                        .collectList());
     }
 
-    private static Person person(StaffMember member, RoleAssignments roleAssignments, PlaceDirectory directory) {
+    private static Person person(StaffMember member, WorkAreas areas) {
         return new Person(
                 member,
-                roleAssignments.of(member.id()).stream()
-                        .map(areaRole -> new AreaRoleView(
-                                areaRole.role(), scope(areaRole, directory), areaRole.rank(), duty(areaRole)))
+                areas.roles().of(member.id()).stream()
+                        .collect(
+                                Collectors.groupingBy(StaffController::lineOf, LinkedHashMap::new, Collectors.toList()))
+                        .values()
+                        .stream()
+                        .map(alike -> view(alike, areas))
                         .toList());
+    }
+
+    /** Roles that differ only in their place share a line. */
+    private static Object lineOf(AreaRole role) {
+        return role.place() == null ? role : List.of(role.role(), role.rank(), role.duty());
+    }
+
+    private static AreaRoleView view(List<AreaRole> alike, WorkAreas areas) {
+        AreaRole first = alike.getFirst();
+        Area area = new Area(
+                alike.stream().flatMap(role -> Stream.ofNullable(role.place())).toList());
+        String name = area.isEverywhere()
+                ? StaffFilter.areaOf(first, areas.directory())
+                : areas.names().of(area);
+        return new AreaRoleView(first.role(), name, first.rank(), duty(first));
     }
 
     private static String duty(AreaRole areaRole) {
         return areaRole.duty().equals(BusinessCalendar.alwaysOpen())
                 ? ""
                 : areaRole.duty().formatWeeklyHours();
-    }
-
-    private static String scope(AreaRole areaRole, PlaceDirectory directory) {
-        if (areaRole.place() != null) {
-            return directory.place(areaRole.place()).map(Place::fullName).orElse("");
-        }
-        return areaRole.grid() == null
-                ? ""
-                : directory.grid(areaRole.grid()).map(Grid::fullName).orElse("");
     }
 
     @PostMapping("/inbox/staff/roles")
@@ -169,47 +179,6 @@ class StaffController {
                     return fill("", model);
                 })
                 .thenReturn(VIEW);
-    }
-
-    /** Issues a WeChat link code and shows it once. */
-    @PostMapping("/inbox/staff/{id}/invitation")
-    Mono<String> invite(@PathVariable long id, Model model) {
-        return staff.find(new StaffId(id))
-                .flatMap(member -> linkCodes.issue(new StaffId(id)).doOnNext(code -> {
-                    model.addAttribute("invited", member.name());
-                    model.addAttribute("code", code);
-                }))
-                .then(fill("", model))
-                .thenReturn(VIEW);
-    }
-
-    record Invitation(String name, List<String> titles, String code) {}
-
-    /** Issues a code for everybody who has not linked their WeChat, on one sheet to print and cut. */
-    @PostMapping("/inbox/staff/invitations")
-    Mono<String> inviteAll(Model model) {
-        return areaRoles
-                .assignments()
-                .flatMapMany(roles -> withoutWeChat()
-                        .concatMap(member -> linkCodes
-                                .issue(member.id())
-                                .map(code -> new Invitation(
-                                        member.name(),
-                                        roles.of(member.id()).stream()
-                                                .map(AreaRole::role)
-                                                .distinct()
-                                                .toList(),
-                                        code))))
-                .collectList()
-                .doOnNext(all -> model.addAttribute("invitations", all)
-                        .addAttribute("until", times.show(times.now().plus(LinkCodes.VALIDITY))))
-                .thenReturn("inbox/invitations");
-    }
-
-    private Flux<StaffMember> withoutWeChat() {
-        return links.unfollowed()
-                .flatMapMany(unfollowed -> staff.findActive()
-                        .filter(member -> member.weChat() == null || unfollowed.contains(member.id())));
     }
 
     /** Deactivates a staff member and passes their tickets to the next assignee in line. */

@@ -90,7 +90,7 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
         }
         return mention(place, asks)
                 .filter(mention -> mention.off() || command instanceof GeneralCommand.Ask)
-                .map(mention -> decisions(command, question, mention, placeOrHome(place)))
+                .map(mention -> decisions(command, question, mention, placeOrEstate(place)))
                 .orElseGet(() -> asks ? listing(place) : List.of());
     }
 
@@ -174,6 +174,31 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
                 .where(reading -> !reading.isExact()
                         && reading.labels().stream().allMatch(label -> label.verb() == verb && label.isOutage()))
                 .total();
+    }
+
+    /** A place that is unclear within its estate must not bring the notices of other estates. */
+    private Candidate placeOrEstate(PlaceMatch place) {
+        MessageReader reader = turn.message().reader();
+        Candidate exact = placeOrHome(place);
+        if (!exact.equals(UNKNOWN_PLACE) || !reader.directory().hasSeveralEstates()) {
+            return exact;
+        }
+        List<Place> possible = estatesOf(place.places());
+        return Optional.ofNullable(reader.estateNamedIn(said.text()))
+                .or(() -> possible.stream().filter(_ -> possible.size() == 1).findFirst())
+                .or(() -> estatesOf(List.of(placeOrHome(PlaceMatch.NOWHERE))).stream()
+                        .findFirst())
+                .map(estate -> MessageReader.only(estate, "").one())
+                .orElse(UNKNOWN_PLACE);
+    }
+
+    private List<Place> estatesOf(List<Candidate> places) {
+        MessageReader reader = turn.message().reader();
+        return places.stream()
+                .flatMap(each -> Stream.ofNullable(reader.placeWithId(each.value())))
+                .map(reader.directory()::compoundOf)
+                .distinct()
+                .toList();
     }
 
     private Candidate placeOrHome(PlaceMatch place) {

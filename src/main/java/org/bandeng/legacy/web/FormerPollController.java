@@ -79,6 +79,7 @@ class FormerPollController {
                                                 0,
                                                 0,
                                                 topic.placeId(),
+                                                topic.furtherPlaceIds(),
                                                 yesOrNo ? options.get(0) : topic.title(),
                                                 yesOrNo
                                                         ? List.of(subjects.words("yes-or-no")

@@ -42,7 +42,7 @@ class FormerSubjects {
     Mono<Topic> topic(long id, Form form) {
         return topics.visibleTo(form.user().id(), form.scope(), id)
                 .filter(topic ->
-                        topic.id() == id && (topic.closed() || form.scope().contains(topic.placeId())))
+                        topic.id() == id && (topic.closed() || topic.area().isWithin(form.scope())))
                 .next()
                 .switchIfEmpty(notFound());
     }

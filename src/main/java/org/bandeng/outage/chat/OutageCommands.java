@@ -4,10 +4,13 @@ import static org.bandeng.conversation.command.ChatCommand.Flag.SPOKEN;
 
 import java.time.Clock;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.activity.Announcements;
+import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Utility;
 import org.bandeng.conversation.MessageContext;
@@ -62,7 +65,7 @@ public class OutageCommands implements ChatFeature {
             return command.kind() == GeneralCommand.Outage.Kind.LIST
                     ? list(command.place(), context)
                     : current(outage ->
-                                    outage.terms().touches(context.resident().home(), context.directory()))
+                                    outage.terms().touches(placeMeant(command.place(), context), context.directory()))
                             .next()
                             .flatMap(any -> list(command.place(), context));
         }
@@ -134,10 +137,20 @@ public class OutageCommands implements ChatFeature {
 
     Mono<Notice> list(Candidate asked, MessageContext context) {
         boolean named = idOf(asked) != null;
-        PlaceId place = named ? idOf(asked) : context.resident().home();
+        PlaceId place = placeMeant(asked, context);
         return tell(LIST, current(outage -> outage.terms().touches(place, context.directory())), context)
                 .defaultIfEmpty(Notice.of(named ? "outage-list-empty-there" : "outage-list-empty")
                         .with("place", asked.name()));
+    }
+
+    /** Without a name it is the resident's home, or else the estate that they have spoken of. */
+    private static @Nullable PlaceId placeMeant(Candidate asked, MessageContext context) {
+        Place estate =
+                context.directory().hasSeveralEstates() ? context.reader().estate() : null;
+        return Stream.of(idOf(asked), context.resident().home(), estate == null ? null : estate.id())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     private Flux<Outage> near(Enquiry enquiry, MessageContext context) {

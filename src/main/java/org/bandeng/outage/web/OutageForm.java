@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.community.Area;
+import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Utility;
@@ -31,7 +33,7 @@ record OutageForm(Form form, PlaceDirectory directory, Times times, Outage.@Null
 
     Outage.Terms read() {
         Utility utility = form.choice("utility", Utility.class);
-        List<PlaceId> places = where().places();
+        List<PlaceId> places = new PlaceChoice(form, directory).places();
         LocalDate firstDay = form.parsed("startDay", LocalDate::parse);
         require(form.has("start") || firstDay.equals(times.today()), "outage-start", "start");
         LocalDateTime start =
@@ -43,8 +45,12 @@ record OutageForm(Form form, PlaceDirectory directory, Times times, Outage.@Null
         return new Outage.Terms(utility, places, instant(start), instant(end), description);
     }
 
-    public PlaceChoice where() {
-        return new PlaceChoice(form, directory, before == null ? null : before.places());
+    /** Returns the places that the form starts with. A suggestion's link names its building. */
+    public List<Place> picked() {
+        Area area = before == null ? Area.of(null, form.numbers("places")) : new Area(before.places());
+        return area.placesIn(directory).stream()
+                .filter(place -> form.scope().contains(place.id()))
+                .toList();
     }
 
     public @Nullable LocalDateTime start() {

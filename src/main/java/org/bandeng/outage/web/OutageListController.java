@@ -80,7 +80,7 @@ class OutageListController {
             return Mono.just("activity/outage-parts :: no-places");
         }
         return places.directory().map(directory -> {
-            List<PlaceId> ticked = new PlaceChoice(filled, directory, null).places();
+            List<PlaceId> ticked = new PlaceChoice(filled, directory).places();
             Scope area = Outage.areaOf(ticked, directory, form.scope());
             model.addAttribute("followers", audience.in(ticked, directory).map(Set::size))
                     .addAttribute("households", households.within(area))

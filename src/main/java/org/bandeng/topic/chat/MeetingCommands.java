@@ -91,7 +91,12 @@ class MeetingCommands implements ChatFeature {
                         "sign-in",
                         (arguments, context) -> signIn(
                                 topics.meetingToday()
-                                        .filter(topic -> context.home() == null || context.livesAt(topic.placeId()))
+                                        .filter(topic -> context.home() == null
+                                                || topic.area()
+                                                        .contains(
+                                                                context.resident()
+                                                                        .home(),
+                                                                context.directory()))
                                         // Before the meeting, the model takes 我七点到 for an arrival.
                                         .filter(topic -> topic.chairId() != null
                                                 || !topic.awaitsMeeting(clock.instant())
@@ -128,7 +133,7 @@ class MeetingCommands implements ChatFeature {
                 .flatMap(chair -> topics.meetingToday()
                         .filter(topic -> topic.chairId() == null
                                 && (subject.isEmpty() || topic.title().contains(subject))
-                                && place.map(named -> context.directory().contains(topic.placeId(), named.id()))
+                                && place.map(named -> topic.area().contains(named.id(), context.directory()))
                                         .orElse(true))
                         .filterWhen(topic -> mayChair(chair, topic, context))
                         .sort(Comparator.comparing(topic -> !chair.id().equals(topic.convenorId())))
@@ -144,7 +149,7 @@ class MeetingCommands implements ChatFeature {
         return member.id().equals(topic.convenorId())
                 ? Mono.just(true)
                 : responsibility
-                        .isResponsible(member, topic.placeId(), context.directory())
+                        .isResponsibleForAll(member, topic.area(), context.directory())
                         .map(has -> has && !topic.closed());
     }
 

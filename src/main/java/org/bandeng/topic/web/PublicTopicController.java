@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Markup;
 import org.bandeng.community.PlaceDirectory;
+import org.bandeng.community.PlaceNaming;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
@@ -54,6 +55,7 @@ class PublicTopicController {
     private final ResidentLoginService login;
     private final ResidentRepository residents;
     private final PlaceRepository places;
+    private final PlaceNaming names;
     private final WebReports reports;
     private final SignedLinkService links;
     private final Times times;
@@ -102,7 +104,7 @@ class PublicTopicController {
                                             : topics.reports(id).count())
                             .addAttribute("token", login.formToken(exchange))
                             .addAttribute("forums", notices.forums())
-                            .addAttribute("directory", places.directory());
+                            .addAttribute("placeNames", names.current());
                     return "topic/public";
                 })
                 .switchIfEmpty(

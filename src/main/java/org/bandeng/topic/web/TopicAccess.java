@@ -33,7 +33,7 @@ class TopicAccess {
     }
 
     static boolean mayChange(Topic topic, Form form) {
-        return form.user().isDispatcher() && (topic.closed() || form.scope().contains(topic.placeId()));
+        return form.user().isDispatcher() && (topic.closed() || topic.area().isWithin(form.scope()));
     }
     /** Returns to a section of the topic's page once the work is done. */
     static Mono<String> after(Mono<?> work, Topic topic, String section) {

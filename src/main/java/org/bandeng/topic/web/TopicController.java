@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.web.PublicAddress;
+import org.bandeng.community.PlaceNaming;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
@@ -59,6 +60,7 @@ class TopicController {
     private final PlaceRepository places;
     private final Invitations invitations;
     private final PublicAddress address;
+    private final PlaceNaming names;
     private final Times times;
 
     @GetMapping
@@ -68,14 +70,12 @@ class TopicController {
                 .addAttribute("reports", reports(topic, form))
                 .addAttribute("reach", invitations.reachOfTopic(topic.id()))
                 .addAttribute("publicAddress", address.get().orElse(null))
-                .addAttribute("assignees", meetings.assignees())
                 .addAttribute("answerable", answerable(topic))
-                .addAttribute("colleagues", meetings.colleagues())
                 .addAttribute("volunteers", volunteers.confirmed(form.scope()))
                 .addAttribute("me", staff.find(form.user().id()))
                 .addAttribute("drafts", staff.find(form.user().id()).flatMap(me -> drafts(topic, me)))
                 .addAttribute("forums", notices.forums())
-                .addAttribute("directory", places.directory());
+                .addAttribute("placeNames", names.current());
         return topic.closed() ? "topic/closed" : "topic/topic";
     }
 
@@ -113,14 +113,15 @@ class TopicController {
 
     @PostMapping
     Mono<String> describe(Topic topic, Form form) {
-        Topic.Draft draft = forms.draft(form);
         return after(
-                service.describe(
-                        publicId(topic),
-                        draft,
-                        form.user().id(),
-                        forms.meeting(form),
-                        forms.poll(form, draft.place(), draft.title())),
+                places.directory()
+                        .map(directory -> forms.draft(form, directory))
+                        .flatMap(draft -> service.describe(
+                                publicId(topic),
+                                draft,
+                                form.user().id(),
+                                forms.meeting(form),
+                                forms.poll(form, draft.area(), draft.title()))),
                 topic,
                 "");
     }
@@ -151,7 +152,7 @@ class TopicController {
     Mono<String> openPoll(Topic topic, Form form) {
         require(form.has("options"), "options", "options");
         return after(
-                service.invite(publicId(topic), null, forms.poll(form, topic.placeId(), topic.title())), topic, "poll");
+                service.invite(publicId(topic), null, forms.poll(form, topic.area(), topic.title())), topic, "poll");
     }
     /** Takes a show of hands, closes the poll, or both. */
     @PostMapping("/poll/count")

@@ -9,9 +9,11 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.Area;
 import org.bandeng.community.Place;
-import org.bandeng.community.PlaceId;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.StaffMember;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.poll.Poll;
@@ -20,6 +22,7 @@ import org.bandeng.topic.Forum;
 import org.bandeng.topic.Topic;
 import org.bandeng.topic.TopicNotifications;
 import org.bandeng.ui.Form;
+import org.bandeng.ui.PlaceChoice;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -34,16 +37,27 @@ class TopicForms {
     private final TopicNotifications notices;
     private final Clock clock;
 
-    Topic.Draft draft(Form form) {
-        Place place = form.place("place");
+    Topic.Draft draft(Form form, PlaceDirectory directory) {
+        boolean several = form.fields().containsKey("places");
+        List<Place> places = several
+                ? new PlaceChoice(form, directory).outermost()
+                : Stream.ofNullable(form.place("place")).toList();
         String title = form.text("title", Topic.LONGEST_TITLE);
         String description = form.optional("description", 500);
-        require(place == null || place.kind() != Place.Kind.SPOT, "nobody-lives-there", "place");
+        require(
+                places.stream().noneMatch(place -> place.kind() == Place.Kind.SPOT),
+                "nobody-lives-there",
+                several ? "places" : "place");
         require(form.has("checked") || PersonalData.find(title).isEmpty(), "personal", "title");
         Forum forum = notices.forums()
                 .forum(form.optional("forum", 40))
-                .orElse(notices.forums().forPlace(place));
-        return new Topic.Draft(forum.id(), false, place == null ? null : place.id(), title, description);
+                .orElse(notices.forums().forPlace(places.size() == 1 ? places.getFirst() : null));
+        return new Topic.Draft(
+                forum.id(),
+                false,
+                title,
+                description,
+                new Area(places.stream().map(Place::id).toList()));
     }
     /** Null if the form names no meeting. */
     Topic.@Nullable Meeting meeting(Form form) {
@@ -57,7 +71,7 @@ class TopicForms {
         return new Topic.Meeting(at, form.text("venue", 40));
     }
     /** Null if the form has no poll. A poll closes at 21:00 of its last day, by default after a week. */
-    @Nullable Poll poll(Form form, @Nullable PlaceId place, String title) {
+    @Nullable Poll poll(Form form, Area area, String title) {
         if (!form.has("options") && !form.has("question")) {
             return null;
         }
@@ -74,7 +88,8 @@ class TopicForms {
         return new Poll(
                 0,
                 0,
-                place,
+                area.first(),
+                area.further(),
                 form.has("question") ? form.text("question", 80) : title,
                 options,
                 form.has("multiple"),

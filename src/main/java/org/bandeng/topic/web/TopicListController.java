@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
+import org.bandeng.community.Area;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.PlaceId;
+import org.bandeng.community.PlaceNaming;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.data.ValidationException;
 import org.bandeng.publishing.PublishedDialogs;
@@ -22,7 +23,6 @@ import org.bandeng.topic.TopicNotifications;
 import org.bandeng.topic.TopicRepository;
 import org.bandeng.topic.TopicService;
 import org.bandeng.ui.Form;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.ui.Model;
@@ -43,20 +43,21 @@ class TopicListController implements TicketPanel {
     private final TopicForms forms;
     private final PlannedTicketService tickets;
     private final PlaceRepository places;
+    private final PlaceNaming names;
     private final PublishedDialogs dialogs;
 
     /** What a ticket's page shows: its public topics, and whether it offers a mediation. */
     record Panel(List<Topic> topics, boolean dispute) {}
 
     /** What the forms for a new topic start with. */
-    record Prefill(String title, @Nullable PlaceId placeId) {}
+    record Prefill(String title, Area area) {}
 
     @GetMapping("/inbox/topics")
     String list(@RequestParam(name = "tickets", defaultValue = "") String number, Form form, Model model) {
         model.addAttribute("topics", topics.visibleTo(form.user().id(), form.scope(), 0))
                 .addAttribute("prefill", prefill(number, form))
                 .addAttribute("forums", notices.forums())
-                .addAttribute("directory", places.directory());
+                .addAttribute("placeNames", names.current());
         return "topic/list";
     }
 
@@ -79,21 +80,22 @@ class TopicListController implements TicketPanel {
                 .map(place -> confidential ? directory.compoundOf(place) : place);
         return new Prefill(
                 Excerpt.of(shown.map(Place::fullName).orElse("") + ticket.title(), Topic.LONGEST_TITLE),
-                shown.map(place -> place.kind() == Place.Kind.SPOT ? directory.compoundOf(place) : place)
+                Area.of(shown.map(place -> place.kind() == Place.Kind.SPOT ? directory.compoundOf(place) : place)
                         .map(Place::id)
-                        .orElse(null));
+                        .orElse(null)));
     }
 
     @PostMapping("/inbox/topics")
     Mono<String> open(Form form) {
-        Topic.Draft draft = forms.draft(form);
-        return tickets.findAll(form.numbers("tickets"), form.scope())
-                .flatMap(reports -> service.open(
-                        draft,
-                        form.user().id(),
-                        reports,
-                        forms.meeting(form),
-                        forms.poll(form, draft.place(), draft.title())))
+        return places.directory()
+                .map(directory -> forms.draft(form, directory))
+                .flatMap(draft -> tickets.findAll(form.numbers("tickets"), form.scope())
+                        .flatMap(reports -> service.open(
+                                draft,
+                                form.user().id(),
+                                reports,
+                                forms.meeting(form),
+                                forms.poll(form, draft.area(), draft.title()))))
                 .map(topic -> "redirect:/inbox/topics/" + topic.id());
     }
 

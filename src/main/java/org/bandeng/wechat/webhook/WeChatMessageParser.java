@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.community.LinkCodes;
 import org.bandeng.community.OpenId;
 import org.bandeng.wechat.webhook.WeChatMessage.Body;
 import org.jspecify.annotations.Nullable;
@@ -237,7 +238,10 @@ final class WeChatMessageParser {
                             xml.all("MsgID").stream(), LISTED_IDS.stream().flatMap(name -> xml.all(name).stream()))
                     .map(String::strip)
                     .collect(Collectors.joining(","));
-            return "event|" + who + String.join("|", when, event, xml.get("EventKey"), ids, xml.get("Status"));
+            // The key is stored with the message, and a link code that was refused is still valid.
+            String eventKey = xml.get("EventKey");
+            String subject = LinkCodes.isInScene(eventKey) ? digest(eventKey) : eventKey;
+            return "event|" + who + String.join("|", when, event, subject, ids, xml.get("Status"));
         }
         return "text|" + who + when + "|" + digest(xml.get("Content"));
     }

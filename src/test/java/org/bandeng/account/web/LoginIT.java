@@ -405,7 +405,7 @@ class LoginIT {
 
         assertThat(told.text()).contains("这个用户名已经有了");
         assertThat(told.selectFirst("#new-name").val()).isEqualTo("赵敏");
-        assertThat(told.selectFirst("#new-scope").val()).isEqualTo("幸福里3号楼");
+        assertThat(told.select("#new-account .picker-chips").text()).isEqualTo("幸福里3号楼");
         assertThat(told.selectFirst("#new-role option[selected]").val()).isEqualTo("dispatcher");
         assertThat(told.selectFirst("#new-password").val()).isEmpty();
     }

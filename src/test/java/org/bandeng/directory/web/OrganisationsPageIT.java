@@ -75,9 +75,9 @@ class OrganisationsPageIT extends OrganisationStories {
 
                 browser.go(program.address() + "/inbox/staff?text=王芳");
                 browser.script(
-                        "document.querySelectorAll('#new-account, details:has(> .rights)').forEach(each => { each.open = true; })");
+                        "document.querySelectorAll('#new-account, details:has(> .account-rights)').forEach(each => { each.open = true; })");
                 browser.script(
-                        "document.querySelector('.rights').scrollIntoView({ block: 'end', behavior: 'instant' })");
+                        "document.querySelector('.account-rights').scrollIntoView({ block: 'end', behavior: 'instant' })");
                 browser.photograph("organisations-staff-" + screen.width);
                 assertThat(browser.overflow()).isZero();
             }

@@ -48,7 +48,22 @@ class TopicAccessTest {
 
     private static boolean mayChange(Role role, Scope scope, boolean closed, @Nullable PlaceId where) {
         Topic topic = new Topic(
-                1, "bench", closed, where, "车棚", "", Topic.Status.OPEN, null, null, "", null, "", "", 0, Instant.EPOCH);
+                1,
+                "bench",
+                closed,
+                where,
+                List.of(),
+                "车棚",
+                "",
+                Topic.Status.OPEN,
+                null,
+                null,
+                "",
+                null,
+                "",
+                "",
+                0,
+                Instant.EPOCH);
         return TopicAccess.mayChange(
                 topic, new Form(new LinkedMultiValueMap<>(), SampleUsers.withRole(role), scope, name -> List.of()));
     }

@@ -9,6 +9,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.account.web.SampleUsers;
+import org.bandeng.community.Area;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffMember.Role;
@@ -105,11 +107,12 @@ class TopicFormsTest {
             title=车主13812345678乱停车 | personal title
             """)
     void aTopicNeedsResidentsAndAnImpersonalTitle(String fields, String problem) {
-        assertThatThrownBy(() -> forms.draft(form(fields))).hasMessage(problem);
+        assertThatThrownBy(() -> forms.draft(form(fields), new PlaceDirectory(List.of())))
+                .hasMessage(problem);
     }
 
     private Poll poll(String fields) {
-        return forms.poll(form("audience=HOMES&" + fields), null, "加装充电桩");
+        return forms.poll(form("audience=HOMES&" + fields), Area.EVERYWHERE, "加装充电桩");
     }
 
     private static Form form(String query) {

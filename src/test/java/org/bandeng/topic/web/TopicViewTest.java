@@ -81,6 +81,21 @@ class TopicViewTest {
     private static Topic topic(String decision) {
         Topic.Status status = Topic.Status.DECIDED;
         return new Topic(
-                1, "bench", false, null, "车棚", "", status, null, null, "", null, decision, "", 0, Instant.EPOCH);
+                1,
+                "bench",
+                false,
+                null,
+                List.of(),
+                "车棚",
+                "",
+                status,
+                null,
+                null,
+                "",
+                null,
+                decision,
+                "",
+                0,
+                Instant.EPOCH);
     }
 }

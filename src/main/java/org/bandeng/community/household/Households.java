@@ -1,5 +1,7 @@
 package org.bandeng.community.household;
 
+import java.util.Collections;
+import java.util.TreeMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +18,28 @@ import org.bandeng.community.Scope;
 /** A snapshot of the households in a scope. A link is not stored: it follows from the resident's address. Pure. */
 public final class Households {
 
-    private final Map<FlatAddress, Household> byAddress;
+    private final Map<PlaceId, Door> doors = new LinkedHashMap<>();
     private final List<HomeClaim> unmatched;
+
+    /** The households behind one door. Snapshots share it until a resident is linked there, so it never changes. */
+    private record Door(Map<String, Household> byRoom, List<String> tags) {
+        static Door of(List<Household> homes) {
+            Map<String, Household> byRoom = new LinkedHashMap<>();
+            homes.forEach(home -> byRoom.put(home.flat().address().room(), home));
+            return new Door(
+                    byRoom,
+                    byRoom.values().stream().flatMap(home -> home.tags().stream()).toList());
+        }
+
+        Door with(List<HomeClaim> claims, UnaryOperator<String> hash) {
+            Map<String, Household> linked = new LinkedHashMap<>(byRoom);
+            claims.stream()
+                    .collect(Collectors.groupingBy(claim -> claim.address().room()))
+                    .forEach((room, own) -> linked.computeIfPresent(
+                            room, (_, home) -> Household.of(home.flat(), home.entries(), own, hash)));
+            return new Door(linked, tags);
+        }
+    }
 
     Households(
             List<Flat> flats,
@@ -26,29 +48,26 @@ public final class Households {
             UnaryOperator<String> hash) {
         Map<Long, List<OccupantRepository.Entry>> entriesByFlat =
                 entries.stream().collect(Collectors.groupingBy(OccupantRepository.Entry::flat));
-        byAddress = LinkedHashMap.newLinkedHashMap(flats.size());
-        for (Flat flat : flats) {
-            byAddress.put(
-                    flat.address(), new Household(flat, entriesByFlat.getOrDefault(flat.id(), List.of()), List.of()));
-        }
+        flats.stream()
+                .map(flat -> new Household(flat, entriesByFlat.getOrDefault(flat.id(), List.of()), List.of()))
+                .collect(Collectors.groupingBy(home -> home.flat().door(), LinkedHashMap::new, Collectors.toList()))
+                .forEach((door, homes) -> doors.put(door, Door.of(homes)));
         unmatched = link(claims, hash);
     }
 
     /** Takes a scope's part of a register that has no residents yet. */
     Households(Households register, Scope scope, List<HomeClaim> claims, UnaryOperator<String> hash) {
-        byAddress = new LinkedHashMap<>(register.byAddress);
-        byAddress.keySet().removeIf(address -> !scope.contains(address.door()));
+        doors.putAll(register.doors);
+        doors.keySet().removeIf(door -> !scope.contains(door));
         unmatched = link(claims, hash);
     }
 
     /** Puts the residents into their flats, and returns those who have none. */
     private List<HomeClaim> link(List<HomeClaim> claims, UnaryOperator<String> hash) {
         claims.stream()
-                .collect(Collectors.groupingBy(HomeClaim::address))
-                .forEach((address, own) -> byAddress.computeIfPresent(
-                        address, (_, home) -> Household.of(home.flat(), home.entries(), own, hash)));
+                .collect(Collectors.groupingBy(HomeClaim::home)).forEach((id, own) -> doors.computeIfPresent(id, (_, door) -> door.with(own, hash)));
         return claims.stream()
-                .filter(claim -> !byAddress.containsKey(claim.address()))
+                .filter(claim -> at(claim.address()).isEmpty())
                 .toList();
     }
 
@@ -75,11 +94,24 @@ public final class Households {
     }
 
     public List<Household> all() {
-        return List.copyOf(byAddress.values());
+        return within(Scope.EVERYWHERE);
+    }
+
+    private List<Household> within(Scope scope) {
+        List<Household> homes = new ArrayList<>();
+        doors.forEach((id, door) -> homes.addAll(scope.contains(id) ? door.byRoom.values() : List.of()));
+        return Collections.unmodifiableList(homes);
+    }
+
+    /** Returns how many households have each tag. */
+    public Map<String, Long> tags() {
+        return doors.values().stream()
+                .flatMap(door -> door.tags.stream())
+                .collect(Collectors.groupingBy(tag -> tag, TreeMap::new, Collectors.counting()));
     }
 
     public Optional<Household> at(FlatAddress address) {
-        return Optional.ofNullable(byAddress.get(address));
+        return Optional.ofNullable(doors.get(address.door())).map(door -> door.byRoom.get(address.room()));
     }
 
     /** Returns the residents whose address is no listed flat. */
@@ -89,8 +121,7 @@ public final class Households {
 
     /** Returns the reach in each building of which the scope has a part. */
     public List<Reach> reach(PlaceDirectory directory, Scope scope) {
-        Map<Optional<PlaceId>, List<Household>> households = byAddress.values().stream()
-                .filter(each -> scope.contains(each.flat().door()))
+        Map<Optional<PlaceId>, List<Household>> households = within(scope).stream()
                 .collect(Collectors.groupingBy(each ->
                         Optional.ofNullable(directory.buildingOf(each.flat().door()))));
         Map<Optional<PlaceId>, Long> others = unmatched.stream()
@@ -99,12 +130,12 @@ public final class Households {
                         claim -> Optional.ofNullable(directory.buildingOf(claim.home())), Collectors.counting()));
         List<Reach> all = new ArrayList<>();
         for (Place building : directory.ofKind(Place.Kind.BUILDING)) {
-            List<Place> doors = FlatAddress.doorsOf(building, directory).stream()
+            List<Place> visible = FlatAddress.doorsOf(building, directory).stream()
                     .filter(door -> scope.contains(door.id()))
                     .toList();
             Optional<PlaceId> key = Optional.of(building.id());
-            if (!doors.isEmpty()) {
-                all.add(reach(building, doors, households.getOrDefault(key, List.of()), others.getOrDefault(key, 0L)));
+            if (!visible.isEmpty()) {
+                all.add(reach(building, visible, households.getOrDefault(key, List.of()), others.getOrDefault(key, 0L)));
             }
         }
         return all;

@@ -47,7 +47,7 @@ class PlaceController {
 
     @GetMapping(PAGE)
     Mono<String> compounds(Model model) {
-        return places.latest().zipWith(flats.countByDoor(), (directory, counts) -> {
+        return places.directory().zipWith(flats.countByDoor(), (directory, counts) -> {
             model.addAttribute("rows", rows(null, directory, counts)).addAttribute("suffixes", CompoundLayout.SUFFIXES);
             return "place/list";
         });

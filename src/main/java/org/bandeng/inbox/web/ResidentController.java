@@ -102,7 +102,7 @@ class ResidentController {
     private static void addHouseholds(ResidentList list, String words, boolean all, Model model) {
         List<Household> found = list.search(words);
         model.addAttribute("directory", list.directory())
-                .addAttribute("tags", list.tags())
+                .addAttribute("tags", list.households().tags())
                 .addAttribute("listed", list.households().all().size())
                 .addAttribute(
                         "found",

@@ -90,23 +90,6 @@ record ResidentList(Households households, PlaceDirectory directory) {
         return false;
     }
 
-    /** Returns how many households have each tag. */
-    Map<String, Long> tags() {
-        return households.all().stream()
-                .filter(ResidentList::hasTags)
-                .flatMap(home -> home.tags().stream())
-                .collect(Collectors.groupingBy(tag -> tag, TreeMap::new, Collectors.counting()));
-    }
-
-    private static boolean hasTags(Household home) {
-        for (OccupantRepository.Entry entry : home.entries()) {
-            if (!entry.occupant().tags().isEmpty()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Returns the one estate whose buildings are listed; empty if all of the scope's buildings fit on the page. */
     Optional<Place> estateToList(Scope scope, long wanted) {
         List<Place> estates = directory.estates().stream()

@@ -92,6 +92,20 @@ class PickerIT extends CompanyStories {
         assertThat(valueOf("#new-leave [name=person]")).isEqualTo(staffId("朱电工"));
     }
 
+    @Test
+    void aCommunityAddsItsEstatesAndOneIsTakenOutAgain() {
+        desk.go(program.address() + "/inbox/announcements");
+
+        desk.type("[data-name=places] [role=combobox]", "石油社区" + Keys.ENTER);
+        desk.awaitWords(".picker-chips", "家属院");
+        desk.pick("[data-name=places] [role=combobox]", "金水湾2号楼");
+        assertThat(desk.seriousViolations()).isEmpty();
+        desk.keys(Keys.ESCAPE.toString());
+        desk.click(".picker-chips input");
+
+        assertThat(desk.text(".picker-chips label:has([name=places]:checked)")).isEqualTo("家属院\n金水湾2号楼");
+    }
+
     private Object valueOf(String css) {
         return desk.script("return document.querySelector(arguments[0]).value", css);
     }

@@ -1,13 +1,13 @@
 package org.bandeng.community.household;
 
-import java.util.Collections;
-import java.util.TreeMap;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.bandeng.community.Place;
@@ -28,7 +28,9 @@ public final class Households {
             homes.forEach(home -> byRoom.put(home.flat().address().room(), home));
             return new Door(
                     byRoom,
-                    byRoom.values().stream().flatMap(home -> home.tags().stream()).toList());
+                    byRoom.values().stream()
+                            .flatMap(home -> home.tags().stream())
+                            .toList());
         }
 
         Door with(List<HomeClaim> claims, UnaryOperator<String> hash) {
@@ -65,10 +67,9 @@ public final class Households {
     /** Puts the residents into their flats, and returns those who have none. */
     private List<HomeClaim> link(List<HomeClaim> claims, UnaryOperator<String> hash) {
         claims.stream()
-                .collect(Collectors.groupingBy(HomeClaim::home)).forEach((id, own) -> doors.computeIfPresent(id, (_, door) -> door.with(own, hash)));
-        return claims.stream()
-                .filter(claim -> at(claim.address()).isEmpty())
-                .toList();
+                .collect(Collectors.groupingBy(HomeClaim::home))
+                .forEach((id, own) -> doors.computeIfPresent(id, (_, door) -> door.with(own, hash)));
+        return claims.stream().filter(claim -> at(claim.address()).isEmpty()).toList();
     }
 
     /**
@@ -135,7 +136,8 @@ public final class Households {
                     .toList();
             Optional<PlaceId> key = Optional.of(building.id());
             if (!visible.isEmpty()) {
-                all.add(reach(building, visible, households.getOrDefault(key, List.of()), others.getOrDefault(key, 0L)));
+                all.add(reach(
+                        building, visible, households.getOrDefault(key, List.of()), others.getOrDefault(key, 0L)));
             }
         }
         return all;

@@ -44,9 +44,8 @@ class OrganisationsPageIT extends OrganisationStories {
             browser.click("#people .btn-primary");
             assertThat(browser.text("#organisations")).contains("20 人");
 
-            String estate = "#estates li:has([name=estate][value='%s']) "
-                    .formatted(estate("怡园7期").replace("estate=", ""));
-            browser.click(estate + "summary");
+            String estate = "#estate-%s ".formatted(estate("怡园7期").replace("estate=", ""));
+            browser.click(estate + "a");
             browser.fill(estate + "[name=company]", organisation("长庆1物业"));
             browser.photograph("organisations-estate");
             browser.click(estate + "[data-confirm]");
@@ -66,7 +65,8 @@ class OrganisationsPageIT extends OrganisationStories {
                 browser.resize(screen).go(program.address() + PAGE);
                 browser.script("document.querySelector('#organisations li details').open = true");
                 browser.photograph("organisations-" + screen.width);
-                browser.click("#estates li summary");
+                browser.click("#estates li a");
+                browser.script("document.querySelector('#organisations li details').open = true");
                 browser.photograph("organisations-estates-" + screen.width);
                 browser.script("document.querySelector('#people').scrollIntoView({ behavior: 'instant' })");
                 browser.photograph("organisations-people-" + screen.width);

@@ -147,6 +147,14 @@ class SlipsIT extends CompanyStories {
                         .size());
     }
 
+    @Test
+    void doorCodesAreListedByEstateToo() throws Exception {
+        assertThat(page("/inbox/qr").select("main").text()).contains("金水湾").doesNotContain("3号楼");
+        assertThat(page("/inbox/qr?estate=" + placeId("金水湾")).text())
+                .contains("金水湾3号楼")
+                .doesNotContain("家属院3号楼");
+    }
+
     private static String scans(String event, String prefix, String code) {
         return TestResident.of(program).event(event, prefix + LinkCodes.sceneOf(code));
     }

@@ -2,11 +2,13 @@ package org.bandeng.activity;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.Area;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
@@ -110,8 +112,9 @@ public class Audience {
         Set<PlaceId> buildings = places.stream()
                 .flatMap(id -> Stream.ofNullable(directory.buildingOf(id)))
                 .collect(Collectors.toSet());
-        return directory.idsOf(place -> buildings.contains(place.id())
-                || directory.selfAndAncestors(place).stream().anyMatch(each -> places.contains(each.id())));
+        Set<PlaceId> affected = new HashSet<>(new Area(places).idsIn(directory));
+        affected.addAll(directory.idsOf(place -> buildings.contains(place.id())));
+        return affected;
     }
 
     private static Set<PlaceId> indoors(PlaceDirectory directory) {

@@ -1,6 +1,7 @@
 package org.bandeng.community;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,19 @@ public record Area(List<PlaceId> places) {
                 .map(Place::id)
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Returns the ids of its places and of all inside them; none for the whole community. */
+    public Set<PlaceId> idsIn(PlaceDirectory directory) {
+        Set<PlaceId> outer = Set.copyOf(places);
+        return directory.idsOf(place -> {
+            for (Place each : directory.selfAndAncestors(place)) {
+                if (outer.contains(each.id())) {
+                    return true;
+                }
+            }
+            return false;
+        });
     }
 
     public List<Place> placesIn(PlaceDirectory directory) {

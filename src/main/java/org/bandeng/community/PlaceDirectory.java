@@ -185,11 +185,10 @@ public final class PlaceDirectory {
 
     /** Returns the building that is or contains the place; null if the place is outdoors or unknown. */
     public @Nullable PlaceId buildingOf(@Nullable PlaceId id) {
-        return Optional.ofNullable(id).flatMap(this::place).stream()
-                .flatMap(place -> selfAndAncestors(place).stream())
-                .filter(each -> each.kind() == Place.Kind.BUILDING)
-                .map(Place::id)
-                .findFirst()
-                .orElse(null);
+        Place at = id == null ? null : place(id).orElse(null);
+        while (at != null && at.kind() != Place.Kind.BUILDING) {
+            at = parentOf(at);
+        }
+        return at == null ? null : at.id();
     }
 }

@@ -130,11 +130,12 @@ public class NotificationService {
     /** Notifies the residents of an area, except some. One row serves all its places, so that nobody is told twice. */
     public Mono<Void> broadcast(
             Area area, List<ResidentId> first, List<ResidentId> also, List<ResidentId> except, Notice notice) {
-        return sql.execute(
-                """
-                insert into broadcast (place_id, first_ids, also_ids, except_ids, notification)
-                values ($1, $3::bigint[], $4::bigint[] || array(select id from resident
-                    where home_id in (select places_within(one) from unnest($2::bigint[]) one)), $5::bigint[], $6::jsonb)""", area.first(), area.further(), first, also, except, json.writeValueAsString(render(notice)));
+        String notification = json.writeValueAsString(render(notice));
+        return sql.execute("""
+                insert into broadcast (place_id, first_ids, except_ids, notification, also_ids)
+                values ($1, $3::bigint[], $5::bigint[], $6::jsonb, $4::bigint[] || array(select id from resident
+                    where home_id in (select places_within(one) from unnest($2::bigint[]) one)))
+                """, area.first(), area.further(), first, also, except, notification);
     }
     /** Drops the waiting broadcasts of the notice with this name and {@code number}, and returns whether there were any. */
     public Mono<Boolean> withdrawBroadcasts(String notice, long number) {

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.bandeng.activity.Activity;
 import org.bandeng.community.Area;
@@ -64,6 +63,7 @@ public record Outage(long id, Activity.Status status, String venue, String progr
         public boolean isSeenFrom(Scope scope, PlaceDirectory directory) {
             return places.isEmpty()
                     || scope.isEverywhere()
+                    || places.stream().anyMatch(scope::contains)
                     || area(directory, scope).ids().length > 0;
         }
 
@@ -83,11 +83,10 @@ public record Outage(long id, Activity.Status status, String venue, String progr
 
     /** Returns the part of a scope that lies in some places; all of it if there are none. */
     public static Scope areaOf(List<PlaceId> places, PlaceDirectory directory, Scope scope) {
-        Set<PlaceId> inside = directory.idsOf(
-                place -> directory.selfAndAncestors(place).stream().anyMatch(each -> places.contains(each.id())));
         return places.isEmpty()
                 ? scope
-                : Scope.of(inside.stream().filter(scope::contains).collect(Collectors.toSet()));
+                : Scope.of(new Area(places)
+                        .idsIn(directory).stream().filter(scope::contains).collect(Collectors.toSet()));
     }
 
     public Stage stageAt(Instant now) {

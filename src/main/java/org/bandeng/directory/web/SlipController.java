@@ -73,7 +73,6 @@ class SlipController {
     Mono<String> print(Form form, Model model) {
         StaffFilter filter = new StaffFilter(form.optional("text", 100), form.number("place"));
         model.addAttribute("until", times.show(times.now().plus(LinkCodes.VALIDITY)))
-                .addAttribute("scannable", qrCodes.areOffered())
                 .addAttribute("filter", filter);
         return links.ruleFor(form.user().id())
                 .doOnNext(rule ->
@@ -82,7 +81,10 @@ class SlipController {
                         .filter(rule::isUnlinked)
                         .collectList()
                         .flatMap(unlinked -> slips(filter.apply(unlinked, rule), rule)))
-                .doOnNext(slips -> model.addAttribute("invitations", slips))
+                .doOnNext(slips -> model.addAttribute("invitations", slips)
+                        .addAttribute(
+                                "lacksPictures",
+                                qrCodes.areOffered() && slips.stream().anyMatch(slip -> slip.picture == null)))
                 .thenReturn("inbox/invitations");
     }
 

@@ -119,7 +119,7 @@ class StaffController {
         StaffFilter filter = new StaffFilter(text, 0);
         return links.workAreas()
                 .flatMap(areas -> staff.findActive()
-                        .filter(member -> filter.matches(member, areas))
+                        .filter(filter.matching(areas))
                         .map(member -> person(member, areas))
                         .collectList());
     }

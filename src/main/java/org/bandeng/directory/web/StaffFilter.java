@@ -2,7 +2,8 @@ package org.bandeng.directory.web;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
+import org.bandeng.chinese.CharacterVariants;
 import org.bandeng.community.AreaRole;
 import org.bandeng.community.Grid;
 import org.bandeng.community.LinkRule;
@@ -11,7 +12,6 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.WorkAreas;
-import org.bandeng.inbox.SearchText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,8 @@ record StaffFilter(String text, long place) {
         Place estate = estate(areas.directory());
         return staff.stream()
                 .filter(member -> place == 0 || (estate != null && areas.worksAt(member.id(), estate)))
-                .filter(member -> rule.lists(member) && matches(member, areas))
+                .filter(rule::lists)
+                .filter(matching(areas))
                 .toList();
     }
 
@@ -40,13 +41,12 @@ record StaffFilter(String text, long place) {
         return directory.place(new PlaceId(place)).orElse(null);
     }
 
-    boolean matches(StaffMember member, WorkAreas areas) {
-        return text.isEmpty()
-                || SearchText.isIn(member.name(), text)
+    /** Returns the test for the text alone. */
+    Predicate<StaffMember> matching(WorkAreas areas) {
+        Predicate<String> hasText = CharacterVariants.finder(text);
+        return member -> hasText.test(member.name())
                 || areas.roles().of(member.id()).stream()
-                        .flatMap(role -> Stream.of(role.role(), areaOf(role, areas.directory())))
-                        .distinct()
-                        .anyMatch(words -> SearchText.isIn(words, text));
+                        .anyMatch(role -> hasText.test(role.role()) || hasText.test(areaOf(role, areas.directory())));
     }
 
     /** Returns the name of a role's place or grid; empty for the whole community. */

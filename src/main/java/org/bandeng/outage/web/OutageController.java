@@ -118,7 +118,7 @@ class OutageController {
     private Mono<OutageReach> reach(Outage outage, Scope area) {
         return Mono.zip(
                 residents.knowledgeOf(outage),
-                households.within(area),
+                households.browse(area),
                 (known, homes) ->
                         OutageReach.of(known, outage.isCurrentAt(times.now()), homes.all(), homes.unmatched()));
     }

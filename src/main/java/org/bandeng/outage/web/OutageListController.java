@@ -8,7 +8,9 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.Utility;
+import org.bandeng.community.household.Household;
 import org.bandeng.community.household.HouseholdService;
+import org.bandeng.community.household.Households;
 import org.bandeng.notification.AccountChannels;
 import org.bandeng.notification.Channel;
 import org.bandeng.notification.NoticeTemplates;
@@ -48,6 +50,15 @@ class OutageListController {
     private final NoticeTemplates templates;
     private final Times times;
 
+    /** A page's expression cannot go through the homes of a whole town. */
+    record HomeCount(int all, long inWeChat) {
+        static HomeCount of(Households households) {
+            List<Household> homes = households.all();
+            return new HomeCount(
+                    homes.size(), homes.stream().filter(Household::isInWeChat).count());
+        }
+    }
+
     @GetMapping
     Mono<String> list(Form form, @RequestParam MultiValueMap<String, String> query, Model model) {
         Form filled = withFields(form, query);
@@ -83,7 +94,7 @@ class OutageListController {
             List<PlaceId> ticked = new PlaceChoice(filled, directory).places();
             Scope area = Outage.areaOf(ticked, directory, form.scope());
             model.addAttribute("followers", audience.in(ticked, directory).map(Set::size))
-                    .addAttribute("households", households.within(area))
+                    .addAttribute("homes", households.browse(area).map(HomeCount::of))
                     .addAttribute("delivery", delivery());
             return "activity/outage-parts :: reach";
         });

@@ -3,10 +3,10 @@ package org.bandeng.wechat.web;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.Place;
-import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.settings.OfficeSettings;
@@ -69,12 +69,17 @@ class QrCodeController {
         }
     }
 
+    /** A town has too many doors for one page, so only those of one estate are listed. */
     @GetMapping("/inbox/qr")
-    Mono<String> page(Model model) {
+    Mono<String> page(@RequestParam(defaultValue = "0") long estate, Model model) {
         return places.directory().zipWith(codes.all(), (directory, urls) -> {
+            Map<PlaceId, List<Place>> doors = PlaceQrCodes.placesIn(directory).stream()
+                    .collect(Collectors.groupingBy(
+                            place -> directory.compoundOf(place).id()));
             List<Compound> compounds = directory.ofKind(Place.Kind.COMPOUND).stream()
-                    .map(compound -> compound(compound, directory, urls))
+                    .map(compound -> compound(compound, doors.getOrDefault(compound.id(), List.of()), urls))
                     .toList();
+            model.addAttribute("estate", estate).addAttribute("several", directory.hasSeveralEstates());
             model.addAttribute("compounds", compounds);
             model.addAttribute(
                     "missing",
@@ -85,9 +90,8 @@ class QrCodeController {
         });
     }
 
-    private static Compound compound(Place compound, PlaceDirectory directory, Map<PlaceId, String> codes) {
-        List<PlaceWithCode> coded = PlaceQrCodes.placesIn(directory).stream()
-                .filter(place -> directory.isWithin(place, compound))
+    private static Compound compound(Place compound, List<Place> doors, Map<PlaceId, String> codes) {
+        List<PlaceWithCode> coded = doors.stream()
                 .map(place -> new PlaceWithCode(place, codes.getOrDefault(place.id(), "")))
                 .toList();
         int made = (int) coded.stream().filter(each -> !each.code.isEmpty()).count();

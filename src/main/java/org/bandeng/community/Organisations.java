@@ -20,6 +20,7 @@ public final class Organisations {
 
     private final Map<OrganisationId, Organisation> byId = new LinkedHashMap<>();
     private final Map<String, Organisation> byName = new HashMap<>();
+    private final Map<OrganisationId, BusinessCalendar> weeks = new HashMap<>();
     private final Map<PlaceId, OrganisationId> communities;
     private final Map<StaffId, OrganisationId> employers;
     private final Supplier<Own> own;
@@ -44,6 +45,7 @@ public final class Organisations {
             Supplier<Own> own) {
         others.forEach(each -> byId.put(each.id(), each));
         others.forEach(each -> byName.put(each.name(), each));
+        others.forEach(each -> Organisation.weekOf(each.hours()).ifPresent(week -> weeks.put(each.id(), week)));
         this.communities = Map.copyOf(communities);
         this.employers = Map.copyOf(employers);
         this.own = own;
@@ -103,6 +105,12 @@ public final class Organisations {
         return Optional.ofNullable(place)
                 .map(known -> communities.get(directory.compoundOf(known).id()))
                 .flatMap(this::find);
+    }
+
+    /** Returns an organisation's own week with the office's holidays; the office's calendar if it has entered no hours. */
+    public BusinessCalendar calendarOf(@Nullable OrganisationId id, BusinessCalendar office) {
+        BusinessCalendar own = weeks.get(id);
+        return own == null ? office : new BusinessCalendar(own.week(), office.holidays(), office.workdays());
     }
 
     /** Returns the organisation above the communities; empty if it is not known. */

@@ -120,8 +120,9 @@ final class Lifecycle {
         }
         OnHold hold = after.waiting();
         boolean paused = hold != null && hold.what().stopsTheClock();
-        Instant newLimit =
-                later == null && !paused ? deadlines.limitWithoutVisit(limit, after.countsElapsedTime(), now) : limit;
+        Instant newLimit = later == null && !paused
+                ? deadlines.limitWithoutVisit(assignment, limit, after.countsElapsedTime(), now)
+                : limit;
         Instant resolveBy = Objects.requireNonNullElse(later, newLimit);
         boolean dueWithWork = hold == null ? !after.allows(TicketAction.ACCEPT) : !paused && due.isAfter(resolveBy);
         if (!dueWithWork) {

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.community.settings.OfficeSettings;
@@ -237,11 +238,11 @@ public class Reassignments {
     Mono<Deadlines> deadlinesFor(Ticket ticket) {
         return ticket.isForToday()
                 ? loadAssignmentPolicy().map(policy -> policy.deadlinesFor(AssignmentPolicy.RoutingCriteria.of(ticket)))
-                : Mono.fromSupplier(this::deadlines);
+                : areaRoles.assignments().map(this::deadlines);
     }
 
-    private Deadlines deadlines() {
-        return new Deadlines(rules.routing(), rules.calendar(), clock.getZone());
+    private Deadlines deadlines(RoleAssignments roles) {
+        return new Deadlines(rules.routing(), rules.calendar(), clock.getZone()).among(roles.organisations());
     }
 
     public Mono<AssignmentPolicy> loadAssignmentPolicy() {
@@ -249,7 +250,7 @@ public class Reassignments {
                 .zipWith(
                         areaRoles.assignments(),
                         (directory, assignments) -> new AssignmentPolicy(
-                                deadlines(),
+                                deadlines(assignments),
                                 directory,
                                 assignments,
                                 community.office(),

@@ -116,7 +116,11 @@ public record AssignmentPolicy(
 
     AssignmentPolicy withRouting(Routing other) {
         return new AssignmentPolicy(
-                new Deadlines(other, deadlines.calendar(), deadlines.zone()), directory, roles, communityOffice, now);
+                new Deadlines(other, deadlines.calendar(), deadlines.zone()).among(deadlines.organisations()),
+                directory,
+                roles,
+                communityOffice,
+                now);
     }
 
     /** Returns the assignment to the community's dispatchers, which applies until the ticket is dispatched. */

@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Function;
 import org.bandeng.community.BusinessCalendar;
+import org.bandeng.community.Organisations;
 import org.bandeng.community.WorkingTime;
 import org.bandeng.ticket.Assignment;
 import org.bandeng.ticket.OnHold;
@@ -20,6 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param lastEvent the id of the last ticket event whose deadlines were calculated with the old calendar
  */
 record CalendarChange(BusinessCalendar before, BusinessCalendar after, long lastEvent, ZoneId zone) {
+
+    /** Returns the change for a ticket's holder. One with its own week follows only the holidays. */
+    CalendarChange of(Assignment holder, Organisations organisations) {
+        return new CalendarChange(
+                organisations.calendarOf(holder.organisation(), before),
+                organisations.calendarOf(holder.organisation(), after),
+                lastEvent,
+                zone);
+    }
 
     /**
      * Returns the ticket's assignment with moved deadlines. Deadlines that do not count working time stay.

@@ -8,6 +8,7 @@ import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.ChangeFeed;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.data.Sql;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.Assignment;
@@ -42,6 +43,7 @@ public class DeadlineRescheduler {
     private final PublishedRouting rules;
     private final TicketRepository tickets;
     private final TicketService ticketService;
+    private final OrganisationRepository organisations;
     private final ChangeFeed live;
     private final Sql sql;
     private final TransactionalOperator transaction;
@@ -112,8 +114,10 @@ public class DeadlineRescheduler {
         return tickets.byNumber(number)
                 .flatMapMany(tickets::history)
                 .collectList()
-                .flatMap(history ->
-                        store(history.get(history.size() - 1).ticket(), change.apply(history, clock.instant())))
+                .flatMap(history -> organisations.current().flatMap(all -> {
+                    Ticket ticket = history.getLast().ticket();
+                    return store(ticket, change.of(ticket.assignment(), all).apply(history, clock.instant()));
+                }))
                 .retryWhen(Retry.max(RETRIES_IF_CHANGED).filter(TicketChangedException.class::isInstance));
     }
 

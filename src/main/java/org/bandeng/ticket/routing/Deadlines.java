@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import org.bandeng.community.BusinessCalendar;
 import org.bandeng.community.OpeningHours;
+import org.bandeng.community.Organisations;
 import org.bandeng.community.WorkingTime;
 import org.bandeng.ticket.Assignment;
 import org.bandeng.ticket.OnHold;
@@ -16,12 +17,13 @@ import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.routing.Routing.Limits;
 
 /**
- * Calculates deadlines in the office's working time, or in elapsed time for emergencies and matters for today.
+ * Calculates deadlines in the working time of the organisation that holds a ticket, or in elapsed time for emergencies and matters for today.
  *
  * @param zone the office's time zone
  * @param staffed the hours in which a limit in elapsed time may end
  */
-public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone, OpeningHours staffed) {
+public record Deadlines(
+        Routing routing, BusinessCalendar calendar, ZoneId zone, OpeningHours staffed, Organisations organisations) {
 
     /** How long the work may take after a visit has ended, or has fallen away. */
     public static final Duration TIME_FOR_WORK = Duration.ofHours(4);
@@ -30,17 +32,23 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone,
 
     /** Creates deadlines whose elapsed time may end at any hour, as an emergency's does. */
     public Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone) {
-        this(routing, calendar, zone, BusinessCalendar.alwaysOpen());
+        this(routing, calendar, zone, BusinessCalendar.alwaysOpen(), Organisations.NONE);
+    }
+
+    /** Returns deadlines that know the hours of these organisations. Any other works by the office's calendar. */
+    public Deadlines among(Organisations known) {
+        return new Deadlines(routing, calendar, zone, staffed, known);
     }
 
     Deadlines within(OpeningHours hours) {
-        return new Deadlines(routing, calendar, zone, hours);
+        return new Deadlines(routing, calendar, zone, hours, organisations);
     }
 
     /** Starts the acceptance and resolution deadlines of a new assignment. */
     Assignment assigned(Assignment who, Limits limits, boolean elapsed, Instant now) {
-        Instant accept = deadline(limits.accept(), elapsed, now);
-        return who.withDeadlines(reminderTime(now, accept, elapsed), accept, deadline(limits.resolve(), elapsed, now));
+        Instant accept = deadline(who, limits.accept(), elapsed, now);
+        return who.withDeadlines(
+                reminderTime(who, now, accept, elapsed), accept, deadline(who, limits.resolve(), elapsed, now));
     }
 
     /**
@@ -56,7 +64,7 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone,
         }
         return accept.isBefore(whole)
                 ? asked.withDeadlines(asked.remindAt(), accept, whole)
-                : asked.withDeadlines(reminderTime(now, whole, elapsed), whole, whole);
+                : asked.withDeadlines(reminderTime(who, now, whole, elapsed), whole, whole);
     }
 
     /** Switches to the resolution deadline after acceptance. */
@@ -64,7 +72,7 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone,
         Instant resolve = assignment.limitAt();
         return resolve == null
                 ? assignment
-                : assignment.withDeadlines(reminderTime(now, resolve, elapsed), resolve, resolve);
+                : assignment.withDeadlines(reminderTime(assignment, now, resolve, elapsed), resolve, resolve);
     }
 
     /** Sets the deadlines of a ticket that is put on hold. */
@@ -72,7 +80,7 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone,
         Instant resolve = assignment.resolveBy();
         Instant told = instant(local(until));
         Instant due = what.stopsTheClock() || resolve == null || told.isBefore(resolve) ? told : resolve;
-        return assignment.withDeadlines(reminderTime(now, due, true), due, assignment.limitAt());
+        return assignment.withDeadlines(reminderTime(assignment, now, due, true), due, assignment.limitAt());
     }
 
     /** Sets the deadlines after a hold. If the hold paused the clock, the resolution deadline is extended accordingly. */
@@ -83,14 +91,14 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone,
         }
         Duration left = !resolve.isAfter(onHold.since())
                 ? TIME_FOR_WORK
-                : time(elapsed).between(local(onHold.since()), local(resolve));
-        Instant later = deadline(left, elapsed, now);
-        return assignment.withDeadlines(reminderTime(now, later, elapsed), later, later);
+                : time(assignment, elapsed).between(local(onHold.since()), local(resolve));
+        Instant later = deadline(assignment, left, elapsed, now);
+        return assignment.withDeadlines(reminderTime(assignment, now, later, elapsed), later, later);
     }
 
     /** Returns the limit of a ticket whose visit has fallen away. One that has passed meanwhile must not escalate it at once. */
-    public Instant limitWithoutVisit(Instant limit, boolean elapsed, Instant now) {
-        return limit.isAfter(now) ? limit : deadline(TIME_FOR_WORK, elapsed, now);
+    public Instant limitWithoutVisit(Assignment assignment, Instant limit, boolean elapsed, Instant now) {
+        return limit.isAfter(now) ? limit : deadline(assignment, TIME_FOR_WORK, elapsed, now);
     }
 
     /** Schedules the survey reminder and the end of the feedback period. */
@@ -107,34 +115,39 @@ public record Deadlines(Routing routing, BusinessCalendar calendar, ZoneId zone,
 
     /** Restarts the deadlines of an overdue ticket at the highest level. */
     Assignment restarted(Assignment assignment, TicketStatus status, Limits limits, boolean elapsed, Instant now) {
-        Instant resolve = deadline(limits.resolve(), elapsed, now);
+        Instant resolve = deadline(assignment, limits.resolve(), elapsed, now);
         Instant due = status == TicketStatus.OPENED || status == TicketStatus.DISPATCHED
-                ? deadline(limits.accept(), elapsed, now)
+                ? deadline(assignment, limits.accept(), elapsed, now)
                 : resolve;
-        return assignment.withDeadlines(reminderTime(now, due, elapsed), due, resolve);
+        return assignment.withDeadlines(reminderTime(assignment, now, due, elapsed), due, resolve);
     }
 
-    private Instant deadline(Duration limit, boolean elapsed, Instant now) {
-        return instant(time(elapsed).deadline(local(now), elapsed ? staffedPart(limit, local(now)) : limit));
+    private Instant deadline(Assignment holder, Duration limit, boolean elapsed, Instant now) {
+        return instant(time(holder, elapsed).deadline(local(now), elapsed ? staffedPart(limit, local(now)) : limit));
     }
 
     /** A limit that would end at night ends with the last shift instead. If that leaves too little time, it goes on in the next one. */
     private Duration staffedPart(Duration limit, LocalDateTime from) {
         Duration least = Collections.min(List.of(limit, TIME_FOR_WORK));
-        return Collections.max(List.of(least, time(true).between(from, from.plus(limit))));
+        return Collections.max(List.of(least, new WorkingTime(staffed).between(from, from.plus(limit))));
     }
 
     /** Returns the reminder time, when the configured percentage of the time until the deadline has passed. */
-    private Instant reminderTime(Instant now, Instant due, boolean elapsed) {
-        WorkingTime time = time(elapsed);
+    private Instant reminderTime(Assignment holder, Instant now, Instant due, boolean elapsed) {
+        WorkingTime time = time(holder, elapsed);
         Duration whole = time.between(local(now), local(due));
         return instant(time.deadline(
                 local(now), whole.multipliedBy(routing.remindPercent()).dividedBy(ALL)));
     }
 
     /** Returns the working time to count in. Uses elapsed time if asked to, and for offices without opening hours. */
-    private WorkingTime time(boolean elapsed) {
-        return new WorkingTime(elapsed || !calendar.hasHours() ? staffed : calendar);
+    private WorkingTime time(Assignment holder, boolean elapsed) {
+        BusinessCalendar hours = calendarOf(holder);
+        return new WorkingTime(elapsed || !hours.hasHours() ? staffed : hours);
+    }
+
+    BusinessCalendar calendarOf(Assignment holder) {
+        return organisations.calendarOf(holder.organisation(), calendar);
     }
 
     private LocalDateTime local(Instant instant) {

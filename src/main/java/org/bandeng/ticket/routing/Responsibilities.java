@@ -171,7 +171,7 @@ record Responsibilities(
 
     Routing.Limits usualLimits(Level level, RoutingCriteria criteria) {
         return EnquiryRoutes.appliesTo(criteria)
-                ? EnquiryRoutes.workingDay(deadlines.calendar())
+                ? EnquiryRoutes.workingDay(deadlines.calendarOf(holders().at(level, criteria, null)))
                 : routing().settingsOf(level).limits();
     }
 

@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import org.bandeng.TownStories;
 import org.bandeng.community.ChangeFeed;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.data.Sql;
 import org.bandeng.publishing.DialogPublisher;
 import org.bandeng.publishing.PublishedDialogs;
@@ -119,6 +120,7 @@ class CalendarChangeIT extends TownStories {
                 new PublishedRouting(program.bean(PublishedDialogs.class), program.bean(Clock.class)),
                 program.bean(TicketRepository.class),
                 program.bean(TicketService.class),
+                program.bean(OrganisationRepository.class),
                 program.bean(ChangeFeed.class),
                 program.bean(Sql.class),
                 program.bean(TransactionalOperator.class),

@@ -34,6 +34,9 @@ office-community: 社区
 office-property: 物业
 # “开张清单”里填的常问的事，出处写这个。
 fact-source: 本小区便民信息
+# 某个小区或者某个单位自己填的事、自己传的资料。
+fact-source-of: "{name}便民信息"
+source-of: "{name}，{note}"
 erasure-passed-on: 删除个人信息要由工作人员核实后办理。
 
 # 同一个问题不用原话连问两遍：问地点换成 ask-place-again，别的问题前面加 ask-again。

@@ -71,6 +71,8 @@ english-answer-hours:unknown: 'Usual opening hours of {name}: {text}. Holiday ar
 english-office-community: the community office
 english-office-property: the property management office
 english-fact-source: local information for this estate
+english-fact-source-of: local information from {name}
+english-source-of: '{name}, {note}'
 english-erasure-passed-on: Personal information is deleted by our staff, after they have checked the request.
 english-ask-place-again: I still need the place. Where is it? Give the building and unit, or anything nearby.
 english-ask-again: 'I need to ask you again:'
@@ -359,6 +361,8 @@ english-lines: |-
   对不起，给您添堵了。您的话记到编号 {ticket.number}（{ticket.title}）上，也标给工作人员了，请他们专门看一下再答复您。 => I am sorry for the upset. I have added your message to ticket {ticket.number} ({ticket.title}) and flagged it, asking our staff to look into it and answer you.
   现在的情况：{ticket.line} => As things stand: {ticket.line}
   明白，这个不能等。编号 {ticket.number}（{ticket.title}）改成当天要办的事了，{ticket.office}最晚{ticket.due}要有下一步。 => I understand, this cannot wait. Ticket {ticket.number} ({ticket.title}) is now a same-day job. Our staff should take the next step by {ticket.due}.
+  各小区不一样。您问的是哪个小区？ => That depends on the estate. Which estate do you mean?
+  请说一下小区的名字，我好给您查。 => Please tell me the name of the estate, so that I can look it up.
   着急的话，请直接打电话 {office.night_phone}。 => If it is urgent, please call {office.night_phone}.
   改好了，编号 {ticket.number} 按“{ticket.title}”办，由{ticket.office}负责。 => Changed. Ticket {ticket.number} is now handled as "{ticket.title}", by {ticket.office}.
   照片收到了，已加到编号 {ticket.number}（{ticket.title}）。 => I have added your photo to ticket {ticket.number} ({ticket.title}).

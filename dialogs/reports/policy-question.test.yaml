@@ -174,3 +174,27 @@ stories:
       - resident: 周日呢
         bot:
           - /周日）不上班/
+
+  - case: 各小区的回答不一样，先问小区，不开单
+    outcome: { answer.needs_estate: true }
+    turns:
+      - resident: 居住证怎么办
+        bot:
+          - 各小区不一样。您问的是哪个小区？
+      - resident: 幸福里
+        bot:
+          - /(?s)居住登记.*没解决/
+
+  - case: 说不出小区，也登记给人看
+    outcome: { answer.needs_estate: true }
+    turns:
+      - resident: 咨询
+        bot:
+          - 您想问什么？一句话就行，比如“居住证怎么办”。
+      - resident: 物业费多少钱
+        bot:
+          - 各小区不一样。您问的是哪个小区？
+      - after: 31m
+        opens: { category: policy-question }
+        bot:
+          - /核实后答复您/

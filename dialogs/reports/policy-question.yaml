@@ -16,11 +16,28 @@ steps:
         question: question
     otherwise:
       - look up: faq
-  - hear: place
-    accept: place
-    home: false
-  # 问话里说到了自家以外的地方，多半那里有事：回答以外，也登记给人看。
-  - when: answer != "" && (place == "" || request.matches("家([^园苑属]|$)"))
+  # 各小区的回答不一样，就先问小区。居民不答，就登记给人看。
+  - when: answer.needs_estate
+    then:
+      - ask: place
+        accept: place
+        home: false
+        estate only: true
+        optional: true
+        text: 各小区不一样。您问的是哪个小区？
+        again: 请说一下小区的名字，我好给您查。
+      - set: asked
+        to: 'question == "" ? request : question'
+      - when: place != ""
+        then:
+          - look up: faq
+            question: asked
+    otherwise:
+      - hear: place
+        accept: place
+        home: false
+  # 问话里说到了自家以外的地方，多半那里有事：回答以外，也登记给人看。只说了小区的不算。
+  - when: answer != "" && (place == "" || place == answer.estate || asked != "" || request.matches("家([^园苑属]|$)"))
     then:
       - say: |-
           {answer}

@@ -16,6 +16,21 @@ on('htmx:afterRequest', '#upload', (form, { detail }) => {
   form.elements.file.value = '';
   one('output', form).value = '';
 });
+// A new document belongs to the estate that its title names. The form shows that in its first option.
+on('input', 'form:has([data-by-title=true]) :is([name=title], [name=file])', async ({ form }) => {
+  const { title, file, owner } = form.elements;
+  const typed = () => title.value || file?.files[0]?.name || '';
+  const asked = typed();
+  const response = await fetch(`/inbox/documents/owner?title=${encodeURIComponent(asked)}`);
+  const code = response.ok && !response.redirected ? await response.text() : '';
+  // The choice stays empty, so that the title decides even if it changes just before the form is sent.
+  if (asked === typed()) {
+    const first = owner.options[0];
+    first.dataset.text ??= first.text;
+    const named = [...owner.options].find(option => code && option.value === code);
+    first.text = named ? `${named.text} (${first.dataset.text})` : first.dataset.text;
+  }
+});
 on('click', '[data-print]', () => print());
 
 let confirmed = null;

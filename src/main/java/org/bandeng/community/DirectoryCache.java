@@ -105,7 +105,8 @@ public class DirectoryCache {
                             (select concat(sum(hashtext(version))) from (
                                 select concat(s.id, ' ', s.xmin, (select followed from resident where id = s.resident_id)) as version
                                 from staff s
-                                union all select xmin::text from post union all select xmin::text from staff_scope) written) as staff"""))
+                                union all select xmin::text from post union all select xmin::text from staff_scope
+                                        union all select xmin::text from fact) written) as staff"""))
                 .filter(now -> !now.equals(seen))
                 .doOnNext(now -> {
                     invalidate(now.places.equals(seen.places) ? Part.STAFF : Part.PLACES);

@@ -21,4 +21,9 @@ public interface DialogActionExecutor {
 
     /** Executes an action and returns the values that the script may then use. Changes join the turn's transaction. */
     Mono<Input.Outcome> execute(DialogAction action, MessageContext context);
+
+    /** Returns whether a look-up must ask for the estate whatever it finds. A story says so in place of a town with different answers. */
+    default boolean needsEstate(DialogAction.FindAnswer find) {
+        return false;
+    }
 }

@@ -12,11 +12,14 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import lombok.With;
+import org.bandeng.community.LocalFacts;
+import org.bandeng.community.Place;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.answer.AnswerChoice;
 import org.bandeng.conversation.answer.GivenAnswers;
 import org.bandeng.conversation.history.DialogTurn;
 import org.bandeng.conversation.history.SecretTurns;
+import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.DialogAction;
@@ -39,6 +42,8 @@ import reactor.core.publisher.Mono;
 @Component
 @RequiredArgsConstructor
 public class DialogRunner {
+
+    private static final String NIGHT_PHONE = "office.night_phone";
 
     @With
     private final DialogActionExecutor actions;
@@ -63,11 +68,6 @@ public class DialogRunner {
     public Mono<TurnResult> runTurn(MessageContext context, Input input) {
         Run run = new Run(context, context.variables(community), Instant.now(clock));
         return executeActions(run, run.turn(input)).map(run::outcome);
-    }
-
-    private FoundAnswer answer(DialogAction.FindAnswer find, MessageContext context, Instant now) {
-        Enquiry enquiry = Enquiry.of(find.question(), context.before().question());
-        return new AnswerChoice(enquiry, context, community, now).choose().orElse(FoundAnswer.NONE);
     }
 
     /** Replies with what a document says to a question that no script looks up. */
@@ -163,6 +163,9 @@ public class DialogRunner {
                 shown = outcome.offered().stream().map(Candidate::value).toList();
             }
             Map<String, String> values = new HashMap<>(outcome.values());
+            if (action instanceof DialogAction.OpenTicket open) {
+                useNightPhoneAt(open, values);
+            }
             String notice = values.remove(DialogActionExecutor.NOTICE);
             if (notice != null) {
                 replies.add(context.part(ReplyPart.Kind.RECEIPT, notice, Map.of()));
@@ -183,16 +186,41 @@ public class DialogRunner {
             return result;
         }
 
+        /** A report may be about another estate than its last message suggests. A script's own values come before the general ones. */
+        private void useNightPhoneAt(DialogAction.OpenTicket open, Map<String, String> values) {
+            Place place = context.reader().placeWithId(open.place());
+            String phone = new LocalFacts(community, context.owners(), place).nightPhone();
+            if (place != null && !phone.equals(variables.values().get(NIGHT_PHONE))) {
+                values.put(NIGHT_PHONE, phone);
+            }
+        }
+
         EngineResult lookUp(DialogAction.FindAnswer find) {
             Enquiry enquiry = Enquiry.of(find.question(), context.before().question());
-            FoundAnswer answer = answer(find, context, now);
+            AnswerChoice choice = new AnswerChoice(enquiry, context, community, now);
+            // The documents are searched only for a text, and the estate's own might say something else.
+            boolean searched = !(context.content() instanceof InboundMessage.Content.Position && context.isInDialog());
+            FoundAnswer answer = choice.choose().filter(_ -> searched).orElse(FoundAnswer.NONE);
+            boolean needsEstate =
+                    actions.needsEstate(find) || (answer.equals(FoundAnswer.NONE) && choice.needsEstate());
             if (!answer.equals(FoundAnswer.NONE)) {
                 question = enquiry.subject();
                 given = context.before().answersGiven(now).with(find.question(), answer, now);
-            } else if (enquiry.isFollowUp()) {
+            } else if (enquiry.isFollowUp() && !needsEstate) {
                 replies.add(context.part(ReplyPart.Kind.ANSWER, "follow-up-unknown", Map.of()));
             }
-            return next(find, Input.Outcome.of(answer.variables()));
+            Place estate =
+                    context.directory().hasSeveralEstates() ? context.estates().known() : null;
+            return next(
+                    find,
+                    Input.Outcome.of(Map.of(
+                            "answer", answer.text(),
+                            "answer.source", answer.source(),
+                            "answer.estate",
+                                    estate == null
+                                            ? ""
+                                            : String.valueOf(estate.id().value()),
+                            "answer.needs_estate", String.valueOf(needsEstate))));
         }
 
         /** Returns the emergency detected in the first input of this turn; empty if there is none. */

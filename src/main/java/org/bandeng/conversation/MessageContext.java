@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import lombok.With;
+import org.bandeng.community.LocalFacts;
+import org.bandeng.community.Owners;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.settings.OfficeSettings;
+import org.bandeng.conversation.answer.AskedEstates;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.conversation.state.StoredSubject;
@@ -55,46 +58,51 @@ public record MessageContext(
         InboundMessageWriter.Subjects subjects,
         DialogRelease release,
         @With MessageReader reader,
+        Owners owners,
         @With Understood understood) {
 
     /**
      * How a message was read.
      *
      * @param text the words that were interpreted; empty for any other content
-     * @param answers what the office's documents say, by question
+     * @param answers what each owner's documents say, by question
+     * @param estates those that the message may be about
      * @param story the number of the ticket whose text gets the whole message; empty if there is none
      *
      */
     public record Understood(
             String text,
             List<EngineResult.Note> notes,
-            Map<String, FoundAnswer> answers,
+            Map<String, List<FoundAnswer>> answers,
+            AskedEstates estates,
             @With String story) {
 
-        public Understood(String text, List<EngineResult.Note> notes, Map<String, FoundAnswer> answers) {
-            this(text, notes, answers, "");
-        }
-
-        public static final Understood NOTHING = new Understood("", List.of(), Map.of());
+        public static final Understood NOTHING = new Understood("", List.of(), Map.of(), AskedEstates.NONE, "");
 
         public Optional<FoundAnswer> answerTo(String question) {
-            return Optional.ofNullable(answers.get(question)).filter(answer -> !answer.isRejected());
+            return found(question).filter(answer -> !answer.isRejected());
         }
 
-        /** Returns whether a model's answer to the question was rejected. */
+        /** Returns whether the documents cover the question without a sure answer. */
         public boolean hasRejectedAnswerTo(String question) {
-            return answers.getOrDefault(question, FoundAnswer.NONE).isRejected();
+            return found(question).filter(FoundAnswer::isRejected).isPresent();
+        }
+
+        private Optional<FoundAnswer> found(String question) {
+            return estates.among(question, answers.getOrDefault(question, List.of()));
         }
     }
 
     public MessageContext with(StoredConversation other) {
-        return new MessageContext(resident, other, content, messageId, media, subjects, release, reader, understood);
+        return new MessageContext(
+                resident, other, content, messageId, media, subjects, release, reader, owners, understood);
     }
 
     /** Returns the context for the rest of a turn that is in English. */
     public MessageContext inEnglish() {
         MessageReader english = EnglishWords.reader(reader, release.notices(), EnglishCategories.of(release.scripts()));
-        return new MessageContext(resident, before, content, messageId, media, subjects, release, english, understood);
+        return new MessageContext(
+                resident, before, content, messageId, media, subjects, release, english, owners, understood);
     }
 
     public LanguageChoice languageOf(String text, String tap, Situation situation) {
@@ -143,12 +151,27 @@ public record MessageContext(
         return reader.directory();
     }
 
-    /** Returns the variables available to scripts. */
+    /** Returns the context once it is known what will be done about the message. */
+    public MessageContext planned(Plan plan) {
+        return withUnderstood(
+                new Understood(plan.text(), plan.notes(), plan.answers(), AskedEstates.of(plan, this), ""));
+    }
+
+    /** Returns the estates that the message may be about. */
+    public AskedEstates estates() {
+        return understood.estates.equals(AskedEstates.NONE) ? AskedEstates.presumed(this) : understood.estates;
+    }
+
+    /** Returns the variables available to scripts, with the telephone numbers of the estate that the message is about. */
     public Variables variables(OfficeSettings community) {
+        return variables(new LocalFacts(community, owners, estates().known()));
+    }
+
+    public Variables variables(LocalFacts facts) {
         HomeAddress homeAddress = reader.home();
         Candidate candidate = homeAddress == null ? null : homeAddress.candidate();
         return release()
-                .variables(community, candidate, reader.now())
+                .variables(facts, candidate, reader.now())
                 .withEstateUnknown(directory().hasSeveralEstates() && reader.estate() == null);
     }
 

@@ -3,7 +3,8 @@ package org.bandeng.conversation;
 import java.time.Clock;
 import java.time.LocalDateTime;
 import lombok.RequiredArgsConstructor;
-import org.bandeng.community.PlaceRepository;
+import org.bandeng.community.OwnerRepository;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Resident;
 import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.conversation.state.StoredConversation;
@@ -20,7 +21,7 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class MessageContexts {
 
-    private final PlaceRepository places;
+    private final OwnerRepository owners;
     private final PublishedDialogs dialogs;
     private final Clock clock;
 
@@ -35,7 +36,8 @@ class MessageContexts {
             long messageId,
             @Nullable Long media,
             InboundMessageWriter.Subjects subjects) {
-        return places.directory().map(directory -> {
+        return owners.current().map(all -> {
+            PlaceDirectory directory = all.directory();
             DialogRelease release = dialogs.release();
             HomeAddress home = HomeAddress.at(resident.home(), resident.homeRoom(), directory)
                     .orElse(null);
@@ -50,6 +52,7 @@ class MessageContexts {
                     subjects,
                     release,
                     reader,
+                    all,
                     MessageContext.Understood.NOTHING);
             return new EstateEvidence(context, clock.instant()).atStart();
         });

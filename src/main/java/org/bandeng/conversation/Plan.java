@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param readings the interpretations, the best first
  * @param results the decisions, which are tried in order until a handler takes one
- * @param answers what the office's documents say, by question
+ * @param answers what each owner's documents say, by question
  * @param suggestsOtherMatter whether the words are likely enough a matter of their own to tell the sender
  * @param english whether the reply is in English
  */
@@ -32,7 +32,7 @@ public record Plan(
         String text,
         List<Interpretation> readings,
         List<Result> results,
-        @With Map<String, FoundAnswer> answers,
+        @With Map<String, List<FoundAnswer>> answers,
         @Nullable Subject subject,
         boolean suggestsOtherMatter,
         boolean english) {

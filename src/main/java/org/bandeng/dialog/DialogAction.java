@@ -177,7 +177,7 @@ public sealed interface DialogAction {
         }
     }
 
-    /** Looks up an answer in the FAQ. Outcome: {@code answer} (empty if there is none) and {@code answer.source}. */
+    /** Looks up an answer in the FAQ. Outcome: {@code answer} (empty if there is none), and the variables that begin with it. */
     record FindAnswer(String question) implements DialogAction {}
 
     /** Runs the first release's step {@code bench:}. Outcome: the variables of {@link FormerVariables}. */

@@ -20,12 +20,22 @@ record SlotFiller(ScriptRunner runner) {
 
     private static final String ESTATE_ASKED = "#estate-asked";
 
+    private static final String ESTATE_NEEDED = "#estate-needed";
     private static final int TRIES_OF_OPTIONAL = 2;
 
     /** The most places that a single digit can select. */
     private static final int MAX_PLACES = 9;
 
     private static final Pattern ASKS_FOR_HOME = Pattern.compile("[您你](?:家在|家是|家?住)");
+
+    /** The first message may have filled a place with words such as 3号楼. They do not answer a question for the estate. */
+    void forgetPlaceWithoutEstate(Question question) {
+        if (question.kind() instanceof PlaceSlot place && place.estateOnly() && !runner.hasAnswer(ESTATE_NEEDED)) {
+            DialogFrame marked = runner.state().with(ESTATE_NEEDED, Answer.NOTHING);
+            runner.setState(
+                    runner.answer(question.slot()).value().isEmpty() ? marked.without(question.slot()) : marked);
+        }
+    }
 
     Step.Flow ask(Question question) {
         Input given = runner.takeInput();
@@ -100,6 +110,7 @@ record SlotFiller(ScriptRunner runner) {
             runner.setState(runner.state().withOffered(List.of()));
         }
         if (question.kind() instanceof PlaceSlot place
+                && (!place.estateOnly() || runner.state().opening().place().lacksEstate())
                 && runner.state().tries() == 0
                 && runner.state().offered().isEmpty()) {
             Optional<Step.Flow> known = knownPlace(question, place);
@@ -118,7 +129,8 @@ record SlotFiller(ScriptRunner runner) {
                     : runner.turn().phrase("which-unit", Map.of("place", partial.text()));
         }
         // One question for both saves the resident an answer.
-        boolean both = question.kind() instanceof PlaceSlot
+        boolean both = question.kind() instanceof PlaceSlot place
+                && !place.estateOnly()
                 && partial == null
                 && runner.turn().isEstateUnknown();
         return (both ? whichEstate() : "") + runner.fill(question.text());
@@ -151,7 +163,7 @@ record SlotFiller(ScriptRunner runner) {
      */
     private Optional<Step.Flow> knownPlace(Question question, PlaceSlot kind) {
         Optional<Answer> spot = PlaceSlot.spotIn(runner.state().opening());
-        if (spot.isPresent() && runner.script().opensOrdinaryTickets()) {
+        if (spot.isPresent() && !kind.estateOnly() && runner.script().opensOrdinaryTickets()) {
             runner.turn().note(question.slot() + " = " + spot.get(), "话里提到");
             runner.setAnswer(question.slot(), spot.get());
             return Optional.of(runner.next());

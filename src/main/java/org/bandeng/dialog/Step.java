@@ -44,10 +44,11 @@ public sealed interface Step {
     record Ask(Question question) implements Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
+            SlotFiller filler = new SlotFiller(runner);
+            filler.forgetPlaceWithoutEstate(question);
             if (runner.hasAnswer(question.slot())) {
                 return runner.next();
             }
-            SlotFiller filler = new SlotFiller(runner);
             return question.isAsked() ? filler.ask(question) : filler.leaveOpen(question);
         }
     }

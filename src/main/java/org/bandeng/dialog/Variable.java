@@ -85,6 +85,13 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         register("offer to join", "similar.line", ValueType.TEXT, 120, "邻居那张工单的一行说明");
         register("look up", "answer", ValueType.TEXT, 370, "查到的回答，没查到是空的");
         register("look up", "answer.source", ValueType.TEXT, 60, "回答的出处");
+        register(
+                "look up",
+                "answer.estate",
+                ValueType.TEXT,
+                20,
+                "按哪个小区查的，是它的编号：地点只说到这个小区，就等于 place。只有一个小区，或者不知道是哪一个，就是空的");
+        register("look up", "answer.needs_estate", ValueType.FLAG, 2, "各小区的回答不一样，又不知道居民问的是哪一个");
         register("cancel", "cancelled", ValueType.TEXT, 20, "取消了什么，没有就是空的");
         register("cancel", "cancelled.request", ValueType.FLAG, 2, "取消的是要登记的事");
         register("rate", "low", ValueType.FLAG, 2, "分数低，居民不满意");

@@ -2,8 +2,10 @@ package org.bandeng.inbox;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import lombok.RequiredArgsConstructor;
@@ -11,7 +13,9 @@ import org.bandeng.account.StaffUser;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.chinese.Markup;
 import org.bandeng.community.PhoneContacts;
+import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
+import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.command.ConfidentialMessages;
 import org.bandeng.conversation.history.DialogHistory;
 import org.bandeng.conversation.history.Transcript;
@@ -21,6 +25,7 @@ import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.chat.TicketFormatter;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -41,6 +46,7 @@ class ConversationExcerpts {
 
     private final Transcript transcript;
     private final AccessService access;
+    private final ResidentRepository residents;
     private final ConversationAccess conversations;
     private final ConfidentialMessages confidential;
     private final TicketRepository tickets;
@@ -54,7 +60,11 @@ class ConversationExcerpts {
     record Line(String author, String text) {}
 
     /** The latest messages, oldest first, the facts of the latest tickets, and the name that must be masked in them. */
-    record Selection(List<Line> lines, List<Map<String, String>> tickets, String residentName) {}
+    record Selection(
+            List<Line> lines,
+            List<Map<String, String>> tickets,
+            String residentName,
+            @Nullable PlaceId place) {}
 
     /** Fails with a {@link ValidationException} if nothing may be sent. */
     Mono<Selection> of(ResidentId resident, StaffUser user) {
@@ -71,11 +81,25 @@ class ConversationExcerpts {
                 .flatMap(visibility -> lines(resident, visibility)
                         .flatMap(lines -> tickets.reportedBy(resident, MAX_TICKETS)
                                 .filter(visibility::covers)
-                                .map(this::facts)
                                 .collectList()
-                                .zipWith(
-                                        contacts.nameOf(resident),
-                                        (facts, name) -> new Selection(lines, facts, name))));
+                                .flatMap(reported -> selection(resident, lines, reported))));
+    }
+
+    /** The conversation is about the place of the latest open ticket, or else the resident's home. */
+    private Mono<Selection> selection(ResidentId resident, List<Line> lines, List<Ticket> reported) {
+        Optional<PlaceId> ofTicket = reported.stream()
+                .filter(ticket -> ticket.status().isOpen() && ticket.place() != null)
+                .max(Comparator.comparing(Ticket::openedAt))
+                .map(Ticket::place);
+        return residents
+                .find(resident)
+                .zipWith(
+                        contacts.nameOf(resident),
+                        (found, name) -> new Selection(
+                                lines,
+                                reported.stream().map(this::facts).toList(),
+                                name,
+                                ofTicket.orElse(found.home())));
     }
 
     private boolean isConfidential(String name) {

@@ -2,16 +2,17 @@ package org.bandeng.inbox;
 
 import java.util.List;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.PlaceId;
 import org.bandeng.knowledge.document.DocumentService;
 import org.bandeng.nlu.passage.Passage;
 import org.bandeng.nlu.passage.Vocabulary;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.ticket.EnquiryRepository;
 import org.bandeng.ticket.Ticket;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 /** Finds the passages of the office's documents that may help staff with a question which the bot could not answer. */
 @Component
@@ -30,12 +31,13 @@ public class PassageSuggestions {
     /** A question with the passages that are closest to it, the best first. */
     public record Suggestion(String question, List<Passage> passages) {}
 
-    /** Returns empty if no passage has a word of the question. */
-    public Mono<Suggestion> forQuestion(String question) {
+    private record Question(String words, @Nullable PlaceId place) {}
+
+    /** Searches the documents that hold at a place; the common ones if it is null. Returns empty if no passage has a word of the question. */
+    public Mono<Suggestion> forQuestion(String question, @Nullable PlaceId place) {
         return documents
-                .index()
-                .publishOn(Schedulers.parallel())
-                .map(index -> new Suggestion(question, index.closest(question, PASSAGES)))
+                .searchAt(place, PASSAGES, index -> index.closest(question, PASSAGES))
+                .map(passages -> new Suggestion(question, passages))
                 .filter(suggestion -> !suggestion.passages.isEmpty());
     }
 
@@ -44,18 +46,20 @@ public class PassageSuggestions {
      *
      * @param tickets the open ones that the user works on
      * @param toStaff what the resident has written while staff have the conversation, the latest first
+     * @param home the resident's; null if it is unknown
      */
-    public Flux<Suggestion> forConversation(Flux<Ticket> tickets, List<String> toStaff) {
+    public Flux<Suggestion> forConversation(Flux<Ticket> tickets, List<String> toStaff, @Nullable PlaceId home) {
         return documents
-                .index()
-                .filter(index -> !index.isEmpty())
+                .indexes()
+                .filter(indexes -> !indexes.owners().isEmpty())
                 .flatMapMany(any -> Flux.fromIterable(toStaff)
                         .filter(PassageSuggestions::asks)
-                        .concatWith(tickets.concatMap(this::questionsOn)))
-                .map(PersonalData::remove)
-                .distinct()
+                        .map(words -> new Question(PersonalData.remove(words), home))
+                        .concatWith(tickets.concatMap(ticket -> questionsOn(ticket)
+                                .map(words -> new Question(PersonalData.remove(words), ticket.place())))))
+                .distinct(Question::words)
                 .take(QUESTIONS)
-                .concatMap(this::forQuestion);
+                .concatMap(asked -> forQuestion(asked.words, asked.place));
     }
 
     /** A question that the bot passes on opens an enquiry, joins a ticket, or stays in the words of a report. */

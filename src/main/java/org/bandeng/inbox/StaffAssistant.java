@@ -27,7 +27,6 @@ import org.bandeng.nlu.passage.Passage;
 import org.bandeng.publishing.PublishedDialogs;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 import tools.jackson.databind.JsonNode;
 
 /** Drafts a reply and sums a conversation up. Both fail with a {@link ValidationException} that says why there is none. */
@@ -96,11 +95,10 @@ public class StaffAssistant {
                 .limit(SEARCHED_MESSAGES)
                 .map(Line::text)
                 .collect(Collectors.joining(" "));
-        return documents
-                .index()
-                .publishOn(Schedulers.parallel())
-                .map(index ->
-                        index.related(latest, dialogs.release().understanding().vectorizer(), PASSAGES));
+        return documents.searchAt(
+                selection.place(),
+                PASSAGES,
+                index -> index.related(latest, dialogs.release().understanding().vectorizer(), PASSAGES));
     }
 
     private static Map<String, Object> request(Selection selection, List<Passage> passages, Masker masker) {

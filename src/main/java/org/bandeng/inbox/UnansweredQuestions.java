@@ -9,9 +9,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
+import org.bandeng.community.Owner;
+import org.bandeng.community.OwnerRepository;
+import org.bandeng.community.Owners;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.nlu.passage.Vocabulary;
@@ -40,6 +44,7 @@ public class UnansweredQuestions {
     private final Transcript transcript;
     private final AnsweredQuestions answered;
     private final AccessService access;
+    private final OwnerRepository owners;
     private final Clock clock;
 
     /**
@@ -48,7 +53,8 @@ public class UnansweredQuestions {
      * @param words without personal data
      * @param reply what staff answered; empty if they have not yet
      */
-    public record Asked(String words, String reply, TicketNumber ticket, ResidentId resident, Instant at) {}
+    public record Asked(
+            String words, String reply, TicketNumber ticket, ResidentId resident, Instant at, Owner estate) {}
 
     /** The times that one question was asked, the latest first. */
     public record Group(List<Asked> asked) {
@@ -89,11 +95,11 @@ public class UnansweredQuestions {
                         .openedSince(clock.instant().minus(PERIOD), MOST_TICKETS)
                         .filter(visibility::mayWorkOn)
                         .collectList())
-                .flatMap(this::questionsOn)
+                .flatMap(tickets -> owners.current().flatMap(all -> questionsOn(tickets, all)))
                 .flatMapIterable(all -> all);
     }
 
-    private Mono<List<Asked>> questionsOn(List<Ticket> tickets) {
+    private Mono<List<Asked>> questionsOn(List<Ticket> tickets, Owners all) {
         List<Long> ids = tickets.stream().map(ticket -> ticket.id().value()).toList();
         return enquiries
                 .notesOn(ids)
@@ -102,12 +108,21 @@ public class UnansweredQuestions {
                         transcript.lastTypedOn(ids),
                         (notes, messages) -> tickets.stream()
                                 .flatMap(ticket -> questionsOn(
-                                        ticket, notes.getOrDefault(ticket.id().value(), List.of()), messages))
+                                        ticket,
+                                        notes.getOrDefault(ticket.id().value(), List.of()),
+                                        messages,
+                                        estateOf(ticket, all)))
                                 .toList());
     }
 
+    /** Returns everybody if the estate is unknown, or the only one. */
+    private static Owner estateOf(Ticket ticket, Owners all) {
+        return all.at(all.directory().hasSeveralEstates() ? all.placeWithId(ticket.place()) : null)
+                .getFirst();
+    }
+
     /** A second question joins the open enquiry as a note. The reply is offered for both, and staff see whether it fits. */
-    private Stream<Asked> questionsOn(Ticket ticket, Collection<Note> notes, Map<Long, String> messages) {
+    private Stream<Asked> questionsOn(Ticket ticket, Collection<Note> notes, Map<Long, String> messages, Owner estate) {
         // Of a message and a result, the shorter one mostly says only 已答复.
         String reply = notes.stream()
                 .filter(Note::result)
@@ -123,10 +138,10 @@ public class UnansweredQuestions {
         return Stream.concat(Stream.of(answered.questionOf(ticket)), added)
                 .map(words -> words.replace('\n', ' ').strip())
                 .filter(words -> !words.isEmpty() && words.length() <= LONGEST_WORDING)
-                .map(words -> new Asked(words, reply, ticket.number(), ticket.resident(), ticket.openedAt()));
+                .map(words -> new Asked(words, reply, ticket.number(), ticket.resident(), ticket.openedAt(), estate));
     }
 
-    /** Groups questions, the most frequent first. */
+    /** Groups the questions of each estate, the most frequent first. */
     public static List<Group> group(List<Asked> questions) {
         Map<QuestionSubject, List<Asked>> groups = new LinkedHashMap<>();
         for (Asked asked : questions) {
@@ -136,6 +151,10 @@ public class UnansweredQuestions {
             groups.computeIfAbsent(first, key -> new ArrayList<>()).add(asked);
         }
         return groups.values().stream()
+                .flatMap(alike -> alike.stream()
+                        .collect(Collectors.groupingBy(Asked::estate, LinkedHashMap::new, Collectors.toList()))
+                        .values()
+                        .stream())
                 .map(Group::new)
                 .sorted(Comparator.comparingLong(Group::count).reversed())
                 .toList();

@@ -1,20 +1,25 @@
 package org.bandeng.knowledge;
 
+import java.util.Set;
+import org.bandeng.community.Owner;
 import org.bandeng.nlu.TextVectorizer;
 import reactor.core.publisher.Mono;
 
 /** The office's documents, as the conversation needs them. */
 public interface DocumentSource {
 
-    /** Returns whether any document is valid today. It rarely needs a query. */
-    Mono<Boolean> hasDocuments();
+    /** Returns the owners of the documents that are valid today. It rarely needs a query. */
+    Mono<Set<Owner>> owners();
 
     /**
-     * Answers a question; empty if no document surely does, and {@link FoundAnswer#REJECTED} if staff must answer.
+     * Answers a question from one owner's documents; empty if no document surely does, and {@link FoundAnswer#REJECTED} if staff must answer.
      *
      * @param clearance empty if the question must not be sent to a language model; asked only if there is one
      */
-    Mono<FoundAnswer> answer(Enquiry enquiry, TextVectorizer vectorizer, Mono<Clearance> clearance);
+    Mono<FoundAnswer> answer(Enquiry enquiry, Owner owner, TextVectorizer vectorizer, Mono<Clearance> clearance);
+
+    /** Returns whether a language model would be given any of an owner's passages for a question. It is not asked. */
+    Mono<Boolean> hasPassagesForModel(Enquiry enquiry, Owner owner, TextVectorizer vectorizer);
 
     /**
      * The permission to send a question to a language model.

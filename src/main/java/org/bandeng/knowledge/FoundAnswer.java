@@ -1,14 +1,18 @@
 package org.bandeng.knowledge;
 
-import java.util.Map;
 import lombok.With;
+import org.bandeng.community.Owner;
 
 /**
  * An answer and the name of its source, both for the resident to read.
  *
  * @param generated whether a language model has worded it
  */
-public record FoundAnswer(String text, @With String source, boolean generated) {
+public record FoundAnswer(
+        String text,
+        @With String source,
+        boolean generated,
+        @With Owner owner) {
 
     /** What a script gets if nothing was found. */
     public static final FoundAnswer NONE = new FoundAnswer("", "");
@@ -20,12 +24,11 @@ public record FoundAnswer(String text, @With String source, boolean generated) {
         this(text, source, false);
     }
 
-    public boolean isRejected() {
-        return equals(REJECTED);
+    public FoundAnswer(String text, String source, boolean generated) {
+        this(text, source, generated, Owner.EVERYBODY);
     }
 
-    /** Returns the outcome of {@code look up: faq}. */
-    public Map<String, String> variables() {
-        return Map.of("answer", text, "answer.source", source);
+    public boolean isRejected() {
+        return generated && text.isEmpty();
     }
 }

@@ -2,12 +2,15 @@ package org.bandeng.knowledge;
 
 import java.time.LocalDateTime;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.BusinessCalendar;
+import org.bandeng.community.LocalFacts;
+import org.bandeng.community.Owner;
 import org.bandeng.community.Place;
 import org.bandeng.community.settings.Fact;
 import org.bandeng.community.settings.Office;
@@ -19,13 +22,12 @@ import org.bandeng.publishing.DialogRelease;
 
 /**
  * Answers from the everyday facts and the calendar. What the office has not entered has no answer.
- *
- * @param compounds a question may name these or their office, beside the account's name
  */
-public record OfficeAnswers(OfficeSettings office, DialogRelease release, LocalDateTime now, List<Place> compounds) {
+public record OfficeAnswers(LocalFacts local, DialogRelease release, LocalDateTime now) {
 
+    /** Creates the answers that hold for everybody. */
     public OfficeAnswers(OfficeSettings office, DialogRelease release, LocalDateTime now) {
-        this(office, release, now, List.of());
+        this(LocalFacts.common(office), release, now);
     }
 
     /** Returns the answer to a question that stands alone. */
@@ -50,7 +52,8 @@ public record OfficeAnswers(OfficeSettings office, DialogRelease release, LocalD
                         .flatMap(asked -> detail(asked, detail, question).stream())
                         .collect(Collectors.joining("\n")))
                 .toList();
-        return joined(answers);
+        return joined(
+                answers, details.stream().flatMap(detail -> offices.stream().map(asked -> factOf(asked, detail))));
     }
 
     /** Returns whether the office has entered these details itself. A document then knows no better. */
@@ -59,9 +62,16 @@ public record OfficeAnswers(OfficeSettings office, DialogRelease release, LocalD
         return !details.contains(Detail.HOURS)
                 && !EverydayQuestions.asksRepairPhone(question)
                 && officesMeant(question, context).stream()
-                        .flatMap(asked -> details.stream()
-                                .map(detail -> detail == Detail.PHONE ? asked.phone() : asked.address()))
-                        .noneMatch(office.facts()::isExample);
+                        .flatMap(asked -> details.stream().map(detail -> factOf(asked, detail)))
+                        .noneMatch(fact -> local.ownerOf(fact).isEverybody() && common().isExample(fact));
+    }
+
+    private static Fact factOf(Office asked, Detail detail) {
+        return switch (detail) {
+            case PHONE -> asked.phone();
+            case ADDRESS -> asked.address();
+            case HOURS -> asked.hours();
+        };
     }
 
     /** Returns empty if the question asks for the price of something else. */
@@ -69,9 +79,14 @@ public record OfficeAnswers(OfficeSettings office, DialogRelease release, LocalD
         return facts(asked).filter(any -> !EverydayQuestions.asksOtherPrice(question, asked, names()));
     }
 
-    /** The facts have room for one property office. Among several, nothing says whose they are. */
+    /** Returns the names that a question may have. It names another estate only if all have the same office. */
     private List<String> names() {
-        List<String> names = new ArrayList<>(List.of(office.name(), office.office()));
+        List<String> names =
+                new ArrayList<>(List.of(local.office().name(), local.office().office()));
+        local.owners()
+                .at(local.place())
+                .forEach(owner -> names.add(local.owners().nameOf(owner)));
+        List<Place> compounds = local.owners().directory().ofKind(Place.Kind.COMPOUND);
         if (compounds.stream().map(Place::office).distinct().count() == 1) {
             for (Place compound : compounds) {
                 names.addAll(List.of(compound.name(), compound.office()));
@@ -83,7 +98,7 @@ public record OfficeAnswers(OfficeSettings office, DialogRelease release, LocalD
 
     /** Returns empty unless all are known, so that no part of a question is lost. */
     public Optional<FoundAnswer> facts(List<Fact> asked) {
-        return joined(asked.stream().map(office.facts()::get).toList());
+        return joined(asked.stream().map(local::get).toList(), asked.stream());
     }
 
     /** Answers 要钱吗 about a report of a category. */
@@ -91,10 +106,18 @@ public record OfficeAnswers(OfficeSettings office, DialogRelease release, LocalD
         return facts(EverydayQuestions.isRepair(category) ? List.of(Fact.REPAIR_COST) : List.of());
     }
 
-    private Optional<FoundAnswer> joined(List<String> answers) {
-        return answers.isEmpty() || answers.contains("")
-                ? Optional.empty()
-                : Optional.of(new FoundAnswer(String.join("\n", answers), say("fact-source", Map.of())));
+    /** An answer from several facts counts as that of their nearest owner. */
+    private Optional<FoundAnswer> joined(List<String> answers, Stream<Fact> facts) {
+        if (answers.isEmpty() || answers.contains("")) {
+            return Optional.empty();
+        }
+        Owner owner = facts.map(local::ownerOf)
+                .min(Comparator.comparingInt(local.owners().at(local.place())::indexOf))
+                .orElse(Owner.EVERYBODY);
+        String source = owner.isEverybody()
+                ? say("fact-source", Map.of())
+                : say("fact-source-of", Map.of("name", local.owners().nameOf(owner)));
+        return Optional.of(new FoundAnswer(String.join("\n", answers), source, false, owner));
     }
 
     private List<Office> officesMeant(String question, String context) {
@@ -102,14 +125,11 @@ public record OfficeAnswers(OfficeSettings office, DialogRelease release, LocalD
                 .map(EverydayQuestions::officesIn)
                 .filter(named -> !named.isEmpty())
                 .findFirst()
-                .orElse(
-                        EverydayQuestions.asksRepairPhone(question)
-                                ? List.of(Office.PROPERTY)
-                                : office.facts().speakers());
+                .orElse(EverydayQuestions.asksRepairPhone(question) ? List.of(Office.PROPERTY) : common().speakers());
     }
 
     private Optional<String> detail(Office asked, Detail detail, String question) {
-        String name = nameOf(asked);
+        String name = nameOf(asked, local.ownerOf(factOf(asked, detail)));
         return switch (detail) {
             case PHONE ->
                 known(asked.phone()).map(phone -> say("answer-telephone", Map.of("name", name, "phone", phone)));
@@ -124,22 +144,37 @@ public record OfficeAnswers(OfficeSettings office, DialogRelease release, LocalD
     }
 
     private Optional<BusinessCalendar> calendarOf(Office asked) {
-        OfficeFacts facts = office.facts();
-        return facts.isInCalendar(asked.hours())
-                ? Optional.of(release.calendar()).filter(own -> release.hasOwnHours(office) || facts.hasExamples())
+        OfficeFacts facts = common();
+        return local.ownerOf(asked.hours()).isEverybody() && facts.isInCalendar(asked.hours())
+                ? Optional.of(release.calendar())
+                        .filter(own -> release.hasOwnHours(local.office()) || facts.hasExamples())
                 : known(asked.hours()).flatMap(OfficeFacts::parseHours);
+    }
+
+    /** An organisation goes by its name, and an estate's office by that of the estate. */
+    private String nameOf(Office asked, Owner owner) {
+        String name = local.owners().nameOf(owner);
+        if (owner.isEverybody()) {
+            return nameOf(asked);
+        }
+        return owner.estate() == null ? name : name + say("office-" + asked.code(), Map.of());
     }
 
     /** The account's name is the speaker's, unless it is that of a compound or of the other office. */
     private String nameOf(Office asked) {
-        boolean named = asked == office.facts().own()
+        OfficeSettings office = local.office();
+        boolean named = asked == common().own()
                 && (asked == Office.COMMUNITY
                         || EverydayQuestions.officesIn(office.name()).contains(asked));
         return named ? office.name() : say("office-" + asked.code(), Map.of());
     }
 
     private Optional<String> known(Fact fact) {
-        return Optional.of(office.facts().get(fact)).filter(value -> !value.isEmpty());
+        return Optional.of(local.get(fact)).filter(value -> !value.isEmpty());
+    }
+
+    private OfficeFacts common() {
+        return local.office().facts();
     }
 
     private String say(String notice, Map<String, String> values) {
@@ -148,9 +183,11 @@ public record OfficeAnswers(OfficeSettings office, DialogRelease release, LocalD
 
     /** Returns the hours, the telephone number and the address, of the community and the property company, as far as they are entered. */
     public Optional<FoundAnswer> allDetails() {
-        return joined(Stream.of(Detail.HOURS, Detail.PHONE, Detail.ADDRESS)
-                .flatMap(detail -> Stream.of(Office.COMMUNITY, Office.PROPERTY)
-                        .flatMap(asked -> detail(asked, detail, "").stream()))
-                .toList());
+        return joined(
+                Stream.of(Detail.HOURS, Detail.PHONE, Detail.ADDRESS)
+                        .flatMap(detail -> Stream.of(Office.COMMUNITY, Office.PROPERTY)
+                                .flatMap(asked -> detail(asked, detail, "").stream()))
+                        .toList(),
+                Stream.of(Fact.values()).filter(Fact::isContact));
     }
 }

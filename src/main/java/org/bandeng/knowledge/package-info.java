@@ -12,6 +12,7 @@
             "interpreter :: llm",
             "nlu",
             "nlu :: passage",
+            "nlu :: place",
             "nlu :: question",
             "nlu :: time",
             "publishing",

@@ -9,11 +9,13 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -182,6 +184,15 @@ public final class ExampleUnderstanding implements Understanding {
 
     @Override
     public Optional<Faq.Entry> findFaqEntry(String words) {
+        return findFaqEntry(words, text -> learned().answers().find(classifierInput(text), analyses()));
+    }
+
+    @Override
+    public Optional<Faq.Entry> findFaqEntry(String words, Set<Faq.Entry> own) {
+        return findFaqEntry(words, text -> learned().answers().find(classifierInput(text), own, analyses()));
+    }
+
+    private Optional<Faq.Entry> findFaqEntry(String words, Function<String, Optional<Faq.Entry>> search) {
         if (analyses().isEnglish()) {
             return Optional.empty();
         }
@@ -189,13 +200,9 @@ public final class ExampleUnderstanding implements Understanding {
         String written = analyses().names().unmask(words);
         return Optional.of(written)
                 .filter(named -> !named.equals(words))
-                .flatMap(this::searchFaq)
+                .flatMap(search)
                 .filter(Faq.Entry::own)
-                .or(() -> searchFaq(words));
-    }
-
-    private Optional<Faq.Entry> searchFaq(String words) {
-        return learned().answers().find(classifierInput(words), analyses());
+                .or(() -> search.apply(words));
     }
 
     /** Truncates the text and removes personal data, which is irrelevant to classification. */

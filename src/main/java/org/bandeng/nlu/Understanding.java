@@ -5,6 +5,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
@@ -49,6 +50,9 @@ public interface Understanding {
 
     /** Finds the FAQ entry for a question. Returns empty if none matches clearly. */
     Optional<Faq.Entry> findFaqEntry(String words);
+
+    /** Finds the FAQ entry among the packaged ones and some of the office's. */
+    Optional<Faq.Entry> findFaqEntry(String words, Set<Faq.Entry> own);
 
     /** Returns the office's list of problems that cannot wait. */
     TodayList todayList();

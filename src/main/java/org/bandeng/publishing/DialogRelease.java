@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.With;
 import org.bandeng.community.BusinessCalendar;
+import org.bandeng.community.LocalFacts;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.settings.OfficeSettings;
@@ -302,11 +303,12 @@ public record DialogRelease(
     }
 
     /** Returns the variables for a real resident. Hours that are only an example are left empty. */
-    public Variables variables(OfficeSettings office, @Nullable Candidate home, LocalDateTime now) {
+    public Variables variables(LocalFacts facts, @Nullable Candidate home, LocalDateTime now) {
+        OfficeSettings office = facts.office();
         Map<String, String> values =
                 new HashMap<>(variables(office.name(), home, now).values());
-        values.put("office.phone", office.phone());
-        values.put("office.night_phone", office.nightPhone());
+        values.put("office.phone", facts.phone());
+        values.put("office.night_phone", facts.nightPhone());
         if (!hasOwnHours(office)) {
             values.putAll(Map.of("office.hours", "", "office.next", ""));
         }

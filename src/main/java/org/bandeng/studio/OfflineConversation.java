@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.bandeng.community.OpenId;
+import org.bandeng.community.Owners;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
@@ -186,6 +187,7 @@ final class OfflineConversation {
                 InboundMessageWriter.Subjects.NONE,
                 release,
                 reader(around.home(), around.now()),
+                Owners.of(directory),
                 MessageContext.Understood.NOTHING);
         return new EstateEvidence(context, clock(around).instant()).atStart();
     }
@@ -199,7 +201,17 @@ final class OfflineConversation {
     }
 
     private static DialogActionExecutor actions(Surroundings around) {
-        return (action, context) -> Mono.fromSupplier(() -> around.actions().apply(action));
+        return new DialogActionExecutor() {
+            @Override
+            public Mono<Input.Outcome> execute(DialogAction action, MessageContext context) {
+                return Mono.fromSupplier(() -> around.actions().apply(action));
+            }
+
+            @Override
+            public boolean needsEstate(DialogAction.FindAnswer find) {
+                return around.actions().apply(find).isTrue("answer.needs_estate");
+            }
+        };
     }
 
     private static Clock clock(Surroundings around) {

@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.bandeng.TownStories;
 import org.bandeng.community.OpenId;
+import org.bandeng.community.Owners;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.handler.CommandExecutor;
 import org.bandeng.conversation.inbound.InboundMessage;
@@ -222,6 +224,7 @@ class ComposedRepliesIT extends TownStories {
                 arrival.subjects(),
                 release,
                 reader,
+                Owners.of(new PlaceDirectory(List.of())),
                 MessageContext.Understood.NOTHING);
     }
 }

@@ -80,7 +80,8 @@ class PendingQuestionsTest {
                 LocalTime.MAX);
         return new PendingQuestions(null, properties, Clock.fixed(at(now), CHINA))
                 .changeAfter(
-                        new MessageContext(null, before, null, message, null, null, ForcedReadings.RELEASE, null, null),
+                        new MessageContext(
+                                null, before, null, message, null, null, ForcedReadings.RELEASE, null, null, null),
                         after);
     }
 

@@ -99,6 +99,7 @@ class SecurityConfiguration {
         "/inbox/residents/*/messages/*/correction/**",
         "/inbox/answers/**",
         "/inbox/faq/**",
+        "/inbox/facts",
         "/inbox/documents/**",
         "/inbox/bulk/**",
         "/inbox/announcements/**",

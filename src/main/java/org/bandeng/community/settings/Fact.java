@@ -30,6 +30,11 @@ public enum Fact {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Returns the fact that has this {@link #code}. */
+    public static Fact withCode(String code) {
+        return valueOf(code.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
     public boolean isPhone() {
         return this == COMMUNITY_PHONE || this == PROPERTY_PHONE;
     }

@@ -11,6 +11,11 @@ public enum Office {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** Returns whether a fact is this office's telephone, address or hours. */
+    public boolean has(Fact fact) {
+        return fact == phone() || fact == address() || fact == hours();
+    }
+
     public Fact phone() {
         return this == COMMUNITY ? Fact.COMMUNITY_PHONE : Fact.PROPERTY_PHONE;
     }

@@ -1,6 +1,7 @@
 package org.bandeng.community.settings;
 
 import java.text.Normalizer;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
@@ -47,11 +48,10 @@ public class OfficeSettings {
         return settings.get(facts().settingOf(facts().own().phone()));
     }
 
-    /** Returns the number in the office's answer about repairs at night, or else {@link #phone}. */
-    public String nightPhone() {
-        Matcher number =
-                PHONE_NUMBER.matcher(Normalizer.normalize(facts().get(Fact.NIGHT_REPAIRS), Normalizer.Form.NFKC));
-        return number.find() ? number.group() : phone();
+    /** Finds the first telephone number in an answer. */
+    public static Optional<String> phoneIn(String answer) {
+        Matcher number = PHONE_NUMBER.matcher(Normalizer.normalize(answer, Normalizer.Form.NFKC));
+        return number.find() ? Optional.of(number.group()) : Optional.empty();
     }
 
     public OfficeFacts facts() {

@@ -3,17 +3,22 @@ package org.bandeng.conversation.answer;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.Owner;
 import org.bandeng.community.Utility;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.Plan;
+import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.DialogAction;
+import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.dialog.Script;
@@ -75,9 +80,16 @@ public class AnswerLookup {
         // A transaction has one connection.
         int atOnce = mayAskOutside ? questions.size() : 1;
         return documents
-                .hasDocuments()
-                .flatMapMany(any -> Flux.fromIterable(any ? questions : List.of()))
-                .flatMapSequential(command -> lookUp(command, forModel.contains(command), plan, context), atOnce)
+                .owners()
+                .filter(owners -> !owners.isEmpty())
+                .flatMapMany(owners -> {
+                    MessageContext planned = context.planned(plan);
+                    return Flux.fromIterable(questions)
+                            .flatMapSequential(
+                                    command -> lookUp(command, owners, forModel.contains(command), plan, planned),
+                                    atOnce);
+                })
+                .filter(found -> !found.getValue().isEmpty())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, later) -> first))
                 .map(plan::withAnswers);
     }
@@ -94,21 +106,42 @@ public class AnswerLookup {
                 .toList();
     }
 
-    private Mono<Map.Entry<String, FoundAnswer>> lookUp(
-            Command command, boolean mayAskOutside, Plan plan, MessageContext context) {
-        Mono<Clearance> clearance = mayAskOutside ? Mono.defer(() -> clearance(plan, context)) : Mono.empty();
+    private Mono<Map.Entry<String, List<FoundAnswer>>> lookUp(
+            Command command, Set<Owner> withDocuments, boolean mayAskOutside, Plan plan, MessageContext context) {
+        Mono<Clearance> clearance =
+                mayAskOutside ? Mono.defer(() -> clearance(plan, context)).cache() : Mono.empty();
+        List<Owner> all = context.estates()
+                .each(context.owners()::at)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
         Optional<Utility> utility = utilityAskedAbout(command);
         if (utility.isPresent()) {
-            return aboutOutage(utility.get(), plan, context).map(answer -> Map.entry(plan.text(), answer));
+            return Flux.fromIterable(all)
+                    .filter(withDocuments::contains)
+                    .concatMap(owner ->
+                            aboutOutage(utility.get(), new DocumentSearch(documents, owner, context), plan, context))
+                    .collectList()
+                    .map(answers -> Map.entry(plan.text(), answers));
         }
         GivenAnswers given = context.before().answersGiven(clock.instant());
-        return enquiry(command, plan, context)
-                .flatMap(enquiry -> documents
-                        .answer(enquiry, context.release().understanding().vectorizer(), clearance)
-                        .switchIfEmpty(Mono.defer(() -> costOfReport(enquiry, plan, context)))
-                        .switchIfEmpty(Mono.defer(() -> insteadOfPackaged(enquiry, context)))
-                        .filter(answer -> answer.isRejected() || given.allow(enquiry.text(), answer))
-                        .map(answer -> Map.entry(enquiry.text(), labelled(answer, context))));
+        return enquiry(command, plan, context).flatMap(enquiry -> {
+            AnswerChoice choice = new AnswerChoice(enquiry, context, community, clock.instant());
+            EstateQuestion question = EstateQuestion.of(enquiry, context);
+            // An answer that the office has written for the question comes before its owner's documents.
+            List<Owner> owners = enquiry.ticket() == null ? choice.ownersToSearch() : all;
+            Optional<String> packaged = enquiry.ticket() == null ? choice.packagedQuestion() : Optional.empty();
+            return Flux.fromIterable(owners)
+                    .filter(withDocuments::contains)
+                    .map(owner -> new DocumentSearch(documents, owner, context))
+                    .flatMapSequential(search -> search.answer(question, clearance)
+                            .switchIfEmpty(Mono.defer(() -> costOfReport(enquiry, search, plan)))
+                            .switchIfEmpty(Mono.justOrEmpty(packaged)
+                                    .flatMap(usual -> insteadOfPackaged(enquiry, usual, search))))
+                    .filter(answer -> answer.isRejected() || given.allow(enquiry.text(), answer))
+                    .collectList()
+                    .map(answers -> Map.entry(enquiry.text(), answers));
+        });
     }
 
     private static Optional<Utility> utilityAskedAbout(Command command) {
@@ -120,18 +153,20 @@ public class AnswerLookup {
     }
 
     /** An office may have uploaded the notice of an outage. That lacks the words of 几点来电, so the usual question is tried too. */
-    private Mono<FoundAnswer> aboutOutage(Utility utility, Plan plan, MessageContext context) {
+    private static Mono<FoundAnswer> aboutOutage(
+            Utility utility, DocumentSearch search, Plan plan, MessageContext context) {
         NotificationTexts texts = context.release().notices();
         String title = texts.render("outage-" + utility.code() + "-title", Map.of());
         return Flux.just(plan.text(), texts.render("outage-question", Map.of("title", title)))
                 // The usual question would quote the hours of another building's outage.
                 .take(context.read(plan.text(), "").words().analysis().place().named() ? 1 : 2)
-                .concatMap(words -> quotation(Enquiry.of(words, ""), context))
+                .concatMap(words -> search.quotation(
+                        EstateQuestion.of(Enquiry.of(words, ""), context).bare()))
                 .next();
     }
 
     /** 修一下多少钱 takes its subject from the report that it stands beside. */
-    private Mono<FoundAnswer> costOfReport(Enquiry enquiry, Plan plan, MessageContext context) {
+    private static Mono<FoundAnswer> costOfReport(Enquiry enquiry, DocumentSearch search, Plan plan) {
         boolean asked = plan.decisions().stream()
                 .flatMap(decision -> decision.commands().stream())
                 .anyMatch(command -> command instanceof GeneralCommand.AnswerQuestions side
@@ -143,30 +178,19 @@ public class AnswerLookup {
                 .map(OpenQuestion.OfDialog::opening)
                 .orElse(plan.text());
         Enquiry.AboutTicket report = new Enquiry.AboutTicket("cost", opening, Map.of());
-        return asked ? quotation(new Enquiry(enquiry.words(), "", report), context) : Mono.empty();
-    }
-
-    private Mono<FoundAnswer> quotation(Enquiry enquiry, MessageContext context) {
-        return documents.answer(enquiry, context.release().understanding().vectorizer(), Mono.empty());
+        return asked ? search.quotation(new Enquiry(enquiry.words(), "", report)) : Mono.empty();
     }
 
     /**
      * A document that answers a packaged entry's question replaces that entry, also for 新农合怎么交, whose words it lacks. A question
      * for an amount or a time goes to staff then, because the national figure may not be the local one.
      */
-    private Mono<FoundAnswer> insteadOfPackaged(Enquiry enquiry, MessageContext context) {
+    private static Mono<FoundAnswer> insteadOfPackaged(Enquiry enquiry, String usual, DocumentSearch search) {
         boolean figure = QuestionSubject.asksForFigure(enquiry.words());
-        return Mono.justOrEmpty(new AnswerChoice(enquiry, context, community, clock.instant()).packagedQuestion())
-                .filter(usual -> enquiry.ticket() == null && (figure || QuestionSubject.asksHow(enquiry.words())))
-                .flatMap(usual -> quotation(Enquiry.of(usual, ""), context))
-                .map(found -> figure ? FoundAnswer.REJECTED : found);
-    }
-
-    /** WeChat's own mark for generated text exists only for pushed messages, so the label is a part of the text. */
-    private static FoundAnswer labelled(FoundAnswer answer, MessageContext context) {
-        return answer.generated() && !answer.isRejected()
-                ? answer.withSource(context.render("generated-from", Map.of("note", answer.source())))
-                : answer;
+        return figure || QuestionSubject.asksHow(enquiry.words())
+                ? search.quotation(Enquiry.of(usual, ""))
+                        .map(found -> figure ? FoundAnswer.REJECTED.withOwner(found.owner()) : found)
+                : Mono.empty();
     }
 
     /** Emergencies cannot wait, and what is said to staff or in confidence does not leave the program. */
@@ -197,7 +221,10 @@ public class AnswerLookup {
             return plan.situation()
                     .askingScript()
                     .filter(Script::answersQuestions)
-                    .map(script -> answer.words().text());
+                    .flatMap(_ -> plan.situation().dialogQuestion())
+                    .map(asked -> asked.isForPlace()
+                            ? openQuestion(plan)
+                            : answer.words().text());
         }
         if (command instanceof DialogCommand.Start start) {
             return plan.situation()
@@ -217,7 +244,14 @@ public class AnswerLookup {
                 : Optional.empty();
     }
 
-    /** Returns empty if the office has written an answer for the question, which comes first. */
+    /** Returns the question that waits for its estate: the one that the script has asked for, or else the first message. */
+    private static String openQuestion(Plan plan) {
+        DialogFrame frame = Objects.requireNonNull(plan.situation().dialog().top());
+        String asked = frame.answers().getOrDefault("question", Answer.NOTHING).text();
+        return asked.isEmpty() ? frame.opening().text() : asked;
+    }
+
+    /** Returns empty if the office has written an answer for the ticket's category, which comes first. */
     private Mono<Enquiry> enquiry(Command command, Plan plan, MessageContext context) {
         if (command instanceof FollowUpCommand.AskAbout ask) {
             return actions.execute(new DialogAction.FindTicket(ask.ticket().number()), context)
@@ -231,10 +265,7 @@ public class AnswerLookup {
                             new Enquiry.AboutTicket(ask.reply(), ask.ticket().words(), facts(values))));
         }
         return Mono.justOrEmpty(question(command, plan)
-                .map(words -> Enquiry.of(words, context.before().question()))
-                .filter(enquiry -> new AnswerChoice(enquiry, context, community, clock.instant())
-                        .beforeDocuments()
-                        .isEmpty()));
+                .map(words -> Enquiry.of(words, context.before().question())));
     }
 
     private static Map<String, String> facts(Map<String, String> variables) {

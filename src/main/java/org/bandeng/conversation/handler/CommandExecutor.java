@@ -78,7 +78,7 @@ public class CommandExecutor {
                 .filter(any -> plan.text().isEmpty())
                 .orElse(null);
         MessageContext context = given.with(before.withConfirmation(kept).withAsked(waits ? before.asked() : List.of()))
-                .withUnderstood(new MessageContext.Understood(plan.text(), plan.notes(), plan.answers()));
+                .planned(plan);
         EmergencyReplies cards = new EmergencyReplies(plan.situation(), plan.text(), context);
         SubjectReplies subjects = new SubjectReplies(plan, before.subject(), clock.instant());
         return Flux.fromIterable(plan.results())

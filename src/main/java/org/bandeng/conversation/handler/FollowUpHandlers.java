@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.LocalFacts;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.DialogRunner;
@@ -23,7 +24,6 @@ import org.bandeng.dialog.Step;
 import org.bandeng.interpreter.AskedQuestion;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.knowledge.FoundAnswer;
-import org.bandeng.knowledge.OfficeAnswers;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -88,7 +88,7 @@ public class FollowUpHandlers implements CommandHandlers {
                         && !context.understood().hasRejectedAnswerTo(text(command))
                         && standard.of(category, AskedQuestion.Topic.COST, context)
                                 .isEmpty()
-                ? new OfficeAnswers(office, context.release(), context.reader().now()).costOf(category)
+                ? context.estates().costOf(category, office, context)
                 : Optional.empty();
     }
 
@@ -148,9 +148,11 @@ public class FollowUpHandlers implements CommandHandlers {
         Map<String, String> values = ticketVariables(raised);
         values.put("ticket.office", values.getOrDefault("ticket.spoken_office", ""));
         values.put("due", values.getOrDefault("ticket.due", ""));
-        values.put("phone", office.nightPhone());
+        String phone =
+                new LocalFacts(office, context.owners(), context.estates().known()).nightPhone();
+        values.put("phone", phone);
         return say(
-                office.nightPhone().isEmpty() ? "today-unattended-no-phone" : "today-unattended",
+                phone.isEmpty() ? "today-unattended-no-phone" : "today-unattended",
                 values,
                 context.withoutSideQuestion());
     }

@@ -24,7 +24,6 @@ import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.GeneralCommand.AnswerQuestions;
 import org.bandeng.knowledge.Enquiry;
 import org.bandeng.knowledge.FoundAnswer;
-import org.bandeng.knowledge.OfficeAnswers;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
 
@@ -105,7 +104,7 @@ public class QuestionHandlers implements CommandHandlers {
     }
 
     private Optional<FoundAnswer> costOf(String category, MessageContext context) {
-        return new OfficeAnswers(office, context.release(), context.reader().now()).costOf(category);
+        return context.estates().costOf(category, office, context);
     }
 
     private static ReplyPart quoted(FoundAnswer found, MessageContext context) {

@@ -15,6 +15,7 @@ import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.chinese.Markup;
 import org.bandeng.chinese.MessageText;
+import org.bandeng.community.LocalFacts;
 import org.bandeng.community.OpenId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.settings.OfficeSettings;
@@ -150,7 +151,7 @@ public class OutageAlarm {
         DialogRelease release = dialogs.release();
         Map<String, String> known = Map.of("alarm", kind, "need", AdviceTopics.of(kind, words));
         Input emergency = new Input.Event("emergency", Input.Words.of(words), known, List.of());
-        Variables variables = release.variables(community, null, LocalDateTime.now(clock));
+        Variables variables = release.variables(LocalFacts.common(community), null, LocalDateTime.now(clock));
         return DialogEngine.turn(release.scripts(), ConversationState.EMPTY, emergency, variables)
                 .replies();
     }

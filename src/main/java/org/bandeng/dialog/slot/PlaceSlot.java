@@ -20,8 +20,9 @@ import org.bandeng.dialog.YesNo;
  *
  * @param home whether to use the resident's home address if no place is mentioned
  * @param ifNeeded whether a report waits for it only if it must, and takes the first answer as it is
+ * @param estateOnly whether the estate is enough
  */
-public record PlaceSlot(boolean home, boolean ifNeeded) implements SlotType {
+public record PlaceSlot(boolean home, boolean ifNeeded, boolean estateOnly) implements SlotType {
 
     /** An emergency and a home address get a second question. The first answer for a report counts as the last. */
     private static final int TRIES = 2;
@@ -115,7 +116,7 @@ public record PlaceSlot(boolean home, boolean ifNeeded) implements SlotType {
         if (match.lacksEstate()) {
             return several(match);
         }
-        if (match.isOne() && (match.complete() || moment.tries() > 0 || (ifNeeded && !match.wide()))) {
+        if (match.isOne() && (match.complete() || estateOnly || moment.tries() > 0 || (ifNeeded && !match.wide()))) {
             return new SlotMatch.Filled(match.one().answer(), "“" + words.text() + "”");
         }
         if (match.isOne()) {

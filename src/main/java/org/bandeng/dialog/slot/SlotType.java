@@ -112,7 +112,7 @@ public sealed interface SlotType
      * @param home whether to use the resident's home address if no place is mentioned
      */
     static SlotType place(boolean home) {
-        return new PlaceSlot(home, false);
+        return new PlaceSlot(home, false, false);
     }
 
     /**

@@ -152,7 +152,8 @@ final class Grammar {
                     key("unit", Shape.TEXT, "accept: number 的单位，例如 天"),
                     words("when", Shape.WORD, List.of("past", "future", "any"), "accept: time 要过去还是将来的时间"),
                     key("home", Shape.FLAG, "accept: place 没说地点时用不用登记的住址；不写就是 true"),
-                    key("if needed", Shape.FLAG, "accept: place 先登记：只有话很短又没说在哪里，或者分不清是哪个小区，才问")),
+                    key("if needed", Shape.FLAG, "accept: place 先登记：只有话很短又没说在哪里，或者分不清是哪个小区，才问"),
+                    key("estate only", Shape.FLAG, "accept: place 知道是哪个小区就够了，不再问楼号")),
             form(
                     requiredKey("choose", Shape.SLOT, "从几个里选一个"),
                     requiredKey("text", Shape.TEXTS, "怎么问"),

@@ -16,12 +16,13 @@ final class SlotTypeReader {
         allowOnlyForType(map, accept, "number", "min", "max", "unit");
         allowOnlyForType(map, accept, "text", "sentence");
         allowOnlyForType(map, accept, "time", "when");
-        allowOnlyForType(map, accept, "place", "home", "if needed");
+        allowOnlyForType(map, accept, "place", "home", "if needed", "estate only");
         return switch (accept) {
             case "text" -> SlotType.text(map.flag("sentence"));
             case "number" -> number(map);
             case "time" -> SlotType.time(map.optionalText("when").orElse("any"));
-            case "place" -> new PlaceSlot(!map.has("home") || map.flag("home"), map.flag("if needed"));
+            case "place" ->
+                new PlaceSlot(!map.has("home") || map.flag("home"), map.flag("if needed"), map.flag("estate only"));
             default -> SlotType.plain(accept);
         };
     }

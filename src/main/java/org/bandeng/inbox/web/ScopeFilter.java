@@ -39,7 +39,7 @@ class ScopeFilter implements WebFilter {
     private static final PathPattern MEDIUM = pattern("/inbox/media/{id}");
 
     private static final List<PathPattern> SHARED = List.of(
-            pattern("/inbox/{page:documents|faq|answers}/**"),
+            pattern("/inbox/{page:faq|answers}/**"),
             pattern("/inbox/tickets/*/faq"),
             pattern("/inbox/tickets/*/trade/**"),
             pattern("/inbox/residents/*/messages/*/faq"));

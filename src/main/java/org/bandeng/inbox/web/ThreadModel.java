@@ -130,6 +130,7 @@ class ThreadModel {
                         .takeWhile(line -> !line.at().isBefore(since) && line.staff() == null)
                         .filter(Transcript.Line::inbound)
                         .map(Transcript.Line::text)
-                        .toList());
+                        .toList(),
+                resident.home());
     }
 }

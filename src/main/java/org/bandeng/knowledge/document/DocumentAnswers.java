@@ -2,8 +2,11 @@ package org.bandeng.knowledge.document;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.Owner;
 import org.bandeng.knowledge.DocumentSource;
+import org.bandeng.knowledge.DocumentSource.Clearance;
 import org.bandeng.knowledge.Enquiry;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.TextVectorizer;
@@ -25,15 +28,17 @@ class DocumentAnswers implements DocumentSource {
     private final ModelAnswers model;
 
     @Override
-    public Mono<Boolean> hasDocuments() {
-        return documents.index().map(index -> !index.isEmpty());
+    public Mono<Set<Owner>> owners() {
+        return documents.indexes().map(DocumentIndexes::owners);
     }
 
     @Override
-    public Mono<FoundAnswer> answer(Enquiry enquiry, TextVectorizer vectorizer, Mono<Clearance> clearance) {
+    public Mono<FoundAnswer> answer(
+            Enquiry enquiry, Owner owner, TextVectorizer vectorizer, Mono<Clearance> clearance) {
         // A search through all that may be stored takes too long for a thread that serves connections.
         return documents
-                .index()
+                .indexes()
+                .map(indexes -> indexes.of(owner))
                 .flatMap(index -> (model.isAvailable() ? clearance : Mono.<Clearance>empty())
                         .singleOptional()
                         .publishOn(Schedulers.parallel())
@@ -45,7 +50,17 @@ class DocumentAnswers implements DocumentSource {
                                 .flatMap(passages ->
                                         model.ask(enquiry, passages, documents.today(), cleared.senderName())))
                         .switchIfEmpty(Mono.defer(() -> Mono.justOrEmpty(quotation(index, enquiry))))
-                        .filter(answer -> !answer.equals(FoundAnswer.NONE)));
+                        .filter(answer -> !answer.equals(FoundAnswer.NONE)))
+                .map(answer -> answer.withOwner(owner));
+    }
+
+    @Override
+    public Mono<Boolean> hasPassagesForModel(Enquiry enquiry, Owner owner, TextVectorizer vectorizer) {
+        return documents
+                .indexes()
+                .publishOn(Schedulers.parallel())
+                .map(indexes -> model.isAvailable()
+                        && !related(indexes.of(owner), enquiry, vectorizer).isEmpty());
     }
 
     private static List<Passage> related(PassageIndex index, Enquiry enquiry, TextVectorizer vectorizer) {

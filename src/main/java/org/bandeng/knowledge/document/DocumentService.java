@@ -6,8 +6,12 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.bandeng.community.OwnerRepository;
+import org.bandeng.community.PlaceId;
 import org.bandeng.data.ReadThroughCache;
 import org.bandeng.data.ValidationException;
+import org.bandeng.nlu.passage.Passage;
 import org.bandeng.nlu.passage.PassageIndex;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -29,15 +33,18 @@ public class DocumentService {
     private static final Duration MAX_AGE = Duration.ofSeconds(20);
 
     private final DocumentRepository documents;
+    private final OwnerRepository owners;
     private final TransactionalOperator transaction;
     private final Clock clock;
-    private final ReadThroughCache<LocalDate, PassageIndex> indexes = new ReadThroughCache<>(MAX_AGE, this::load);
-    private final AtomicReference<Built> latest = new AtomicReference<>(new Built("", new PassageIndex(List.of())));
+    private final ReadThroughCache<LocalDate, DocumentIndexes> indexes = new ReadThroughCache<>(MAX_AGE, this::load);
+    private final AtomicReference<Built> latest = new AtomicReference<>(new Built("", new DocumentIndexes(List.of())));
 
-    private record Built(String revision, PassageIndex index) {}
+    private record Built(String revision, DocumentIndexes index) {}
 
-    DocumentService(DocumentRepository documents, TransactionalOperator transaction, Clock clock) {
+    DocumentService(
+            DocumentRepository documents, OwnerRepository owners, TransactionalOperator transaction, Clock clock) {
         this.documents = documents;
+        this.owners = owners;
         this.transaction = transaction;
         this.clock = clock;
     }
@@ -47,6 +54,11 @@ public class DocumentService {
         return documents.all();
     }
 
+    /** Returns the titles of the documents whose owner nobody has chosen. */
+    public Flux<String> uncheckedTitles() {
+        return documents.uncheckedTitles();
+    }
+
     public Mono<Document> find(long id) {
         return documents.find(id);
     }
@@ -54,21 +66,18 @@ public class DocumentService {
     /**
      * Adds or replaces a document. Fails with a {@link ValidationException} beyond the limits.
      *
-     * @param id 0 for a new one
      * @return its id; empty if the document to replace is gone
      */
-    public Mono<Long> save(long id, String title, String content, @Nullable LocalDate validUntil) {
+    public Mono<Long> save(Document document) {
         return transaction
-                .transactional(documents.lockOthers(id, title).flatMap(others -> {
+                .transactional(documents.lockOthers(document).flatMap(others -> {
                     ValidationException.require(!others.sameTitle(), "document-title-taken", "title");
                     ValidationException.require(
                             others.documents() < MAX_DOCUMENTS
-                                    && others.characters() + content.length() <= MAX_TOTAL_CHARACTERS,
+                                    && others.characters() + document.content().length() <= MAX_TOTAL_CHARACTERS,
                             "documents-full",
                             "");
-                    return id == 0
-                            ? documents.add(title, content, validUntil)
-                            : documents.replace(id, title, content, validUntil);
+                    return document.id() == 0 ? documents.add(document) : documents.replace(document);
                 }))
                 .doOnNext(saved -> indexes.invalidate(today()));
     }
@@ -83,26 +92,33 @@ public class DocumentService {
     }
 
     /** Returns the passages that are valid today. */
-    public Mono<PassageIndex> index() {
+    public Mono<DocumentIndexes> indexes() {
         return Mono.defer(() -> indexes.get(today()));
     }
 
-    private Mono<PassageIndex> load(LocalDate day) {
+    /** Runs a ranked search for staff in the documents that hold at a place. If it is null, only the common ones do. */
+    public Mono<List<Passage>> searchAt(
+            @Nullable PlaceId place, int limit, Function<PassageIndex, List<Passage>> search) {
+        return owners.current()
+                .flatMap(all -> indexes()
+                        .publishOn(Schedulers.parallel())
+                        .map(indexes -> indexes.search(all.at(all.placeWithId(place)), limit, search)));
+    }
+
+    private Mono<DocumentIndexes> load(LocalDate day) {
         return documents.revision().map(revision -> day + " " + revision).flatMap(revision -> {
             Built built = Objects.requireNonNull(latest.get());
             return built.revision.equals(revision) ? Mono.just(built.index) : build(day, revision);
         });
     }
 
-    private Mono<PassageIndex> build(LocalDate day, String revision) {
+    private Mono<DocumentIndexes> build(LocalDate day, String revision) {
         return documents
                 .all()
                 .filter(document -> document.isValidOn(day))
                 .collectList()
                 .publishOn(Schedulers.boundedElastic())
-                .map(valid -> new PassageIndex(valid.stream()
-                        .flatMap(document -> document.passages().stream())
-                        .toList()))
+                .map(DocumentIndexes::new)
                 .doOnNext(index -> latest.set(new Built(revision, index)));
     }
 }

@@ -1,7 +1,10 @@
 package org.bandeng.knowledge.document;
 
 import java.util.Map;
+import java.util.Set;
+import org.bandeng.community.Owner;
 import org.bandeng.knowledge.DocumentSource;
+import org.bandeng.knowledge.DocumentSource.Clearance;
 import org.bandeng.knowledge.Enquiry;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.TextVectorizer;
@@ -22,12 +25,18 @@ public final class QuotedDocuments implements DocumentSource {
     }
 
     @Override
-    public Mono<Boolean> hasDocuments() {
-        return Mono.just(!index.isEmpty());
+    public Mono<Set<Owner>> owners() {
+        return Mono.just(index.isEmpty() ? Set.of() : Set.of(Owner.EVERYBODY));
     }
 
     @Override
-    public Mono<FoundAnswer> answer(Enquiry enquiry, TextVectorizer vectorizer, Mono<Clearance> clearance) {
-        return Mono.justOrEmpty(DocumentAnswers.quotation(index, enquiry));
+    public Mono<FoundAnswer> answer(
+            Enquiry enquiry, Owner owner, TextVectorizer vectorizer, Mono<Clearance> clearance) {
+        return owner.isEverybody() ? Mono.justOrEmpty(DocumentAnswers.quotation(index, enquiry)) : Mono.empty();
+    }
+
+    @Override
+    public Mono<Boolean> hasPassagesForModel(Enquiry enquiry, Owner owner, TextVectorizer vectorizer) {
+        return Mono.just(false);
     }
 }

@@ -1,24 +1,28 @@
 package org.bandeng.knowledge.web;
 
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
 import org.bandeng.account.web.Uploads;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.chinese.Markup;
+import org.bandeng.community.Owner;
 import org.bandeng.data.ValidationException;
+import org.bandeng.knowledge.NamedOwners;
 import org.bandeng.knowledge.document.Document;
+import org.bandeng.knowledge.document.DocumentIndexes;
 import org.bandeng.knowledge.document.DocumentService;
 import org.bandeng.knowledge.reader.DocumentReader;
 import org.bandeng.knowledge.reader.DocumentText;
 import org.bandeng.nlu.passage.Passage;
-import org.bandeng.nlu.passage.PassageIndex;
 import org.bandeng.nlu.passage.SampleQuestions;
+import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.spreadsheet.ImportLimiter;
 import org.bandeng.ui.Form;
+import org.bandeng.ui.OwnerChoices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.http.HttpStatus;
@@ -26,10 +30,12 @@ import org.springframework.http.codec.multipart.FilePart;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
@@ -47,6 +53,8 @@ class DocumentController {
 
     private final DocumentService documents;
     private final ImportLimiter imports;
+    private final PublishedDialogs dialogs;
+    private final AuditLog audit;
 
     /** Documents wait in this queue, which drops one whose sender gives up. A thread that waited for it would keep its bytes. */
     private final Scheduler reading = Schedulers.newBoundedElastic(1, 1_000, "documents");
@@ -57,53 +65,94 @@ class DocumentController {
      * @param found null if no passage is sure
      */
     record Trial(String question, @Nullable Passage found) {
-        static Trial of(String question, PassageIndex index) {
-            return new Trial(question, index.find(question).orElse(null));
+        static Trial of(String question, DocumentIndexes indexes, List<Owner> owners) {
+            return new Trial(question, indexes.find(owners, question).orElse(null));
         }
     }
 
-    /** Shows the list, and what the bot would quote for a question if one is given. */
+    /** Shows the list, and what the bot would quote to an owner's residents for a question if one is given. */
     @GetMapping
-    String list(@RequestParam(defaultValue = "") String question, Model model) {
+    Mono<String> list(
+            @RequestParam(defaultValue = "") String question,
+            @RequestParam(defaultValue = "") String owner,
+            @ModelAttribute(binding = false) OwnerChoices choices,
+            Model model) {
+        DocumentOwners owners = owners(choices);
+        Owner tried = choices.find(owner).or(() -> owners.forTitle("")).orElse(Owner.EVERYBODY);
         model.addAttribute("documents", documents.all())
                 .addAttribute("today", documents.today())
-                .addAttribute(
-                        "trial",
-                        documents.index().publishOn(Schedulers.parallel()).map(index -> Trial.of(question, index)));
-        return "document/list";
+                .addAttribute("documentOwners", owners)
+                .addAttribute("editable", !choices.allowed().isEmpty())
+                .addAttribute("tried", tried.code());
+        return documents
+                .indexes()
+                .publishOn(Schedulers.parallel())
+                .doOnNext(indexes -> model.addAttribute("trial", Trial.of(question, indexes, owners.around(tried))))
+                .thenReturn("document/list");
+    }
+
+    /** Returns the code of the owner that an upload with this title would get, so that the form can show it; empty if it is in doubt. */
+    @GetMapping("/owner")
+    @ResponseBody
+    String ownerFor(
+            @RequestParam(defaultValue = "") String title, @ModelAttribute(binding = false) OwnerChoices choices) {
+        return owners(choices)
+                .forTitle(Excerpt.start(title, LONGEST_TITLE))
+                .map(Owner::code)
+                .orElse("");
     }
 
     /** Shows a document, with what the bot would quote for a few questions about it and for the one that is given. */
     @GetMapping(ONE)
-    Mono<String> page(@PathVariable long id, @RequestParam(defaultValue = "") String question, Model model) {
+    Mono<String> page(
+            @PathVariable long id,
+            @RequestParam(defaultValue = "") String question,
+            @ModelAttribute(binding = false) OwnerChoices choices,
+            Model model) {
         return documents
                 .find(id)
                 .switchIfEmpty(notFound())
-                .zipWith(documents.index())
+                .zipWith(documents.indexes())
                 .publishOn(Schedulers.boundedElastic())
                 .doOnNext(both -> {
-                    List<Passage> passages = both.getT1().passages();
-                    PassageIndex index = both.getT2();
-                    model.addAttribute("document", both.getT1())
+                    Document document = both.getT1();
+                    List<Passage> passages = document.passages();
+                    List<Owner> around = owners(choices).around(document.owner());
+                    model.addAttribute("document", document)
                             .addAttribute("today", documents.today())
+                            .addAttribute("documentOwners", owners(choices))
+                            .addAttribute("editable", choices.allows(document.owner()))
                             .addAttribute("passages", passages)
                             .addAttribute(
                                     "samples",
                                     SampleQuestions.of(passages).stream()
-                                            .map(each -> Trial.of(each, index))
+                                            .map(each -> Trial.of(each, both.getT2(), around))
                                             .toList())
-                            .addAttribute("trial", Trial.of(question, index));
+                            .addAttribute("trial", Trial.of(question, both.getT2(), around));
                 })
                 .thenReturn("document/page");
     }
 
     @PostMapping({"", "/file"})
-    Mono<String> add(Form form, ServerWebExchange exchange, Model model) {
-        return replace(0, form, exchange, model);
+    Mono<String> add(
+            Form form, @ModelAttribute(binding = false) OwnerChoices choices, ServerWebExchange exchange, Model model) {
+        return choices.allowed().isEmpty() ? forbidden(exchange) : store(null, form, choices, exchange, model);
     }
 
     @PostMapping({ONE, ONE + "/file"})
-    Mono<String> replace(@PathVariable long id, Form form, ServerWebExchange exchange, Model model) {
+    Mono<String> replace(
+            @PathVariable long id,
+            Form form,
+            @ModelAttribute(binding = false) OwnerChoices choices,
+            ServerWebExchange exchange,
+            Model model) {
+        return editable(id, choices, exchange)
+                .switchIfEmpty(notFound())
+                .flatMap(old -> store(old, form, choices, exchange, model));
+    }
+
+    private Mono<String> store(
+            @Nullable Document old, Form form, OwnerChoices choices, ServerWebExchange exchange, Model model) {
         LocalDate until = form.has("until") ? form.parsed("until", LocalDate::parse) : null;
         ValidationException.require(until == null || until.getYear() / 1000 == 2, "invalid", "until");
         if (imports.isBusy()) {
@@ -113,29 +162,75 @@ class DocumentController {
         return exchange.getMultipartData().flatMap(parts -> {
             FilePart file = parts.getFirst("file") instanceof FilePart part ? Uploads.chosen(part) : null;
             String title = title(form, file);
+            Optional<Owner> owner = form.has("owner")
+                    ? Optional.of(choices.require(form.value("owner")))
+                    : Optional.ofNullable(old)
+                            .map(Document::owner)
+                            .or(() -> owners(choices).forTitle(title));
+            boolean checked = form.has("owner") || (old == null ? choices.isOffered() : old.ownerChecked());
             return content(form, file).flatMap(read -> {
-                if (!read.warnings().isEmpty()) {
-                    // Nothing is stored until staff send the text back.
-                    exchange.getResponse().setStatusCode(HttpStatus.UNPROCESSABLE_CONTENT);
-                    model.addAttribute("document", new Document(id, title, read.text(), until, Instant.EPOCH))
-                            .addAttribute("warnings", read.warnings());
-                    return Mono.just("document/review");
+                Document document = Document.draft(
+                        old == null ? 0 : old.id(), title, read.text(), until, owner.orElse(Owner.EVERYBODY), checked);
+                if (read.warnings().isEmpty() && owner.isPresent()) {
+                    return save(document, exchange).map(saved -> "redirect:/inbox/documents/" + saved + "?said=saved");
                 }
-                return documents
-                        .save(id, title, read.text(), until)
-                        .switchIfEmpty(notFound())
-                        .doOnNext(saved -> AuditLog.setDetail(exchange, title))
-                        .map(saved -> "redirect:/inbox/documents/" + saved + "?said=saved");
+                // Nothing is stored until staff send the text back.
+                exchange.getResponse().setStatusCode(HttpStatus.UNPROCESSABLE_CONTENT);
+                model.addAttribute("document", document)
+                        .addAttribute("warnings", read.warnings())
+                        .addAttribute("ownerInDoubt", owner.isEmpty());
+                return Mono.just("document/review");
             });
         });
     }
 
+    /** Gives a document to another owner, and leaves its text as it is. */
+    @PostMapping(ONE + "/owner")
+    Mono<String> changeOwner(
+            @PathVariable long id,
+            Form form,
+            @ModelAttribute(binding = false) OwnerChoices choices,
+            ServerWebExchange exchange) {
+        Owner owner = choices.require(form.value("owner"));
+        return editable(id, choices, exchange)
+                .switchIfEmpty(notFound())
+                .flatMap(old ->
+                        save(Document.draft(id, old.title(), old.content(), old.validUntil(), owner, true), exchange))
+                .thenReturn("redirect:/inbox/documents?said=saved");
+    }
+
     @PostMapping(ONE + "/delete")
-    Mono<String> delete(@PathVariable long id, ServerWebExchange exchange) {
-        return documents
-                .delete(id)
+    Mono<String> delete(
+            @PathVariable long id, @ModelAttribute(binding = false) OwnerChoices choices, ServerWebExchange exchange) {
+        return editable(id, choices, exchange)
+                .flatMap(_ -> documents.delete(id))
                 .doOnNext(title -> AuditLog.setDetail(exchange, title))
                 .thenReturn("redirect:/inbox/documents");
+    }
+
+    private Mono<Long> save(Document document, ServerWebExchange exchange) {
+        return documents
+                .save(document)
+                .switchIfEmpty(notFound())
+                .doOnNext(_ -> AuditLog.setDetail(exchange, document.title()));
+    }
+
+    /** Returns empty if the document is gone. */
+    private Mono<Document> editable(long id, OwnerChoices choices, ServerWebExchange exchange) {
+        return choices.allowed().isEmpty()
+                ? forbidden(exchange)
+                : documents
+                        .find(id)
+                        .flatMap(found -> choices.allows(found.owner()) ? Mono.just(found) : forbidden(exchange));
+    }
+
+    private <T> Mono<T> forbidden(ServerWebExchange exchange) {
+        return audit.recordAccessDenied(exchange)
+                .then(Mono.error(() -> new ResponseStatusException(HttpStatus.FORBIDDEN)));
+    }
+
+    private DocumentOwners owners(OwnerChoices choices) {
+        return new DocumentOwners(choices, new NamedOwners(dialogs.release(), choices.owners()));
     }
 
     /** A file without a title takes its name. */

@@ -51,20 +51,22 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
      * @param source the source of the answer, shown to residents
      * @param until the last day on which the answer is valid, or null if it does not expire
      * @param own whether the office wrote the entry; such entries take precedence over packaged ones
+     * @param owner the name of the estate or organisation that it is for; empty if the file names none
      */
     public record Entry(
             List<String> questions,
             @With String answer,
             String source,
             @Nullable LocalDate until,
-            boolean own) {
+            boolean own,
+            String owner) {
         public Entry {
             questions = List.copyOf(questions);
         }
 
         /** Creates a packaged entry that does not expire. */
         public Entry(List<String> questions, String answer, String source) {
-            this(questions, answer, source, null, false);
+            this(questions, answer, source, null, false, "");
         }
 
         public boolean isValidOn(LocalDate day) {
@@ -82,14 +84,14 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
             String whole = PLACEHOLDER
                     .matcher(known)
                     .replaceAll(blank -> Matcher.quoteReplacement(values.apply(blank.group(1))));
-            return new Entry(questions, whole, source, until, own);
+            return new Entry(questions, whole, source, until, own, owner);
         }
     }
 
     /** Returns a copy with the office's entries added. */
     public Faq withOfficeEntries(Faq office) {
         Stream<Entry> written = office.entries.stream()
-                .map(each -> new Entry(each.questions, each.answer, each.source, each.until, true));
+                .map(each -> new Entry(each.questions, each.answer, each.source, each.until, true, each.owner));
         return new Faq(Stream.concat(entries.stream(), written).toList(), unanswered);
     }
 
@@ -122,7 +124,7 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
     }
 
     private static Entry entry(YamlMap map) {
-        map.allowOnly(List.of("questions", "answer", "source", "until"));
+        map.allowOnly(List.of("questions", "answer", "source", "until", "for"));
         List<String> questions = map.texts("questions");
         if (questions.isEmpty()) {
             map.problem("an entry needs \"questions\": how residents ask it");
@@ -142,7 +144,13 @@ public record Faq(List<Entry> entries, List<String> unanswered) {
                         "answer",
                         "an answer cannot speak of \"%s\"; did you mean \"%s\"?"
                                 .formatted(name, ClosestName.to(name, PLACEHOLDERS))));
-        return new Entry(questions, answer, map.text("source"), until(map), false);
+        return new Entry(
+                questions,
+                answer,
+                map.text("source"),
+                until(map),
+                false,
+                map.optionalText("for").orElse(""));
     }
 
     private static @Nullable LocalDate until(YamlMap map) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.chinese.TextPattern;
@@ -109,15 +110,28 @@ public final class FaqMatcher {
     public Optional<Faq.Entry> find(String words, TextAnalyses analyses) {
         return known.isEmpty()
                 ? Optional.empty()
-                : analyses.once(this, words, () -> search(words, vectorizer.vector(words, analyses)));
+                : analyses.once(this, words, () -> search(words, vectorizer.vector(words, analyses), any -> true));
     }
 
-    private Optional<Faq.Entry> search(String words, TextVector asked) {
-        List<ScoredEntry> fits = candidates(words, asked);
+    /** Finds an entry as if the office had written only some of its entries. */
+    public Optional<Faq.Entry> find(String words, Set<Faq.Entry> own, TextAnalyses analyses) {
+        return own.size() == written.size()
+                ? find(words, analyses)
+                : analyses.once(
+                        this,
+                        List.of(words, own),
+                        () -> search(words, vectorizer.vector(words, analyses), own::contains));
+    }
+
+    private Optional<Faq.Entry> search(String words, TextVector asked, Predicate<Faq.Entry> counts) {
+        List<ScoredEntry> fits = candidates(words, asked).stream()
+                .filter(fit -> !fit.entry().own() || counts.test(fit.entry()))
+                .toList();
         QuestionSubject subject = QuestionSubject.of(words);
         return written.entrySet().stream()
                 .filter(entry -> entry.getValue().stream().anyMatch(subject::isSame))
                 .map(Map.Entry::getKey)
+                .filter(counts)
                 // Of two answers to one question, the later is the newer.
                 .reduce((earlier, later) -> later)
                 .or(() -> best(fits, words, asked)

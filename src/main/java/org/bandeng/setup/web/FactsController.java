@@ -7,8 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
-import org.bandeng.chinese.Markup;
-import org.bandeng.community.DutyHours;
+import org.bandeng.community.Owner;
 import org.bandeng.community.settings.Fact;
 import org.bandeng.community.settings.OfficeFacts;
 import org.bandeng.community.settings.OfficeSettings;
@@ -29,30 +28,9 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class FactsController {
 
-    /** With its source and the last line, an answer still fits a phone's screen. */
-    private static final int LONGEST_ANSWER = 200;
-
-    private static final int LONGEST_DETAIL = 80;
-
     private final StoredSettings settings;
     private final OfficeSettings office;
     private final PublishedDialogs dialogs;
-
-    /**
-     * A field of the form.
-     *
-     * @param calendar whether the calendar has the value, so that the field is only a link
-     * @param problem the message key of what is wrong; empty if nothing is
-     */
-    record Field(Fact fact, String value, boolean calendar, boolean fixed, String problem) {
-        public String example() {
-            return OfficeFacts.example(fact);
-        }
-
-        public int longest() {
-            return longestOf(fact);
-        }
-    }
 
     @GetMapping
     String page(Model model) {
@@ -64,17 +42,17 @@ class FactsController {
     Mono<String> save(Form form, ServerWebExchange exchange, Model model) {
         OfficeFacts facts = office.facts();
         Function<Fact, Boolean> sent = fact -> form.fields().containsKey(fact.code());
-        List<Field> fields = fields(fact -> sent.apply(fact) ? typed(fact, form) : facts.get(fact));
+        List<FactField> fields = fields(fact -> sent.apply(fact) ? FactField.typed(fact, form) : facts.get(fact));
         // The form says whether it showed examples: the account may have been connected since.
         boolean amongExamples = form.has("examples");
-        if (fields.stream().anyMatch(field -> !field.problem.isEmpty())) {
+        if (fields.stream().anyMatch(field -> !field.problem().isEmpty())) {
             return Mono.just(show(fields, amongExamples, model.addAttribute("problem", "facts")));
         }
         Map<String, String> values = fields.stream()
-                .filter(field -> sent.apply(field.fact) && !field.calendar && !field.fixed)
+                .filter(field -> sent.apply(field.fact()) && !field.calendar() && !field.fixed())
                 .collect(Collectors.toMap(
-                        field -> facts.settingOf(field.fact),
-                        field -> amongExamples ? facts.amongExamples(field.fact, field.value) : field.value));
+                        field -> facts.settingOf(field.fact()),
+                        field -> amongExamples ? facts.amongExamples(field.fact(), field.value()) : field.value()));
         AuditLog.setDetail(
                 exchange,
                 values.keySet().stream()
@@ -84,41 +62,23 @@ class FactsController {
         return settings.save(values).thenReturn("redirect:/inbox/setup/facts?said=saved");
     }
 
-    private static String typed(Fact fact, Form form) {
-        String text = Markup.strip(form.value(fact.code())).replaceAll("[\\p{Cntrl}&&[^\\n]]", "");
-        return (fact.isPhone() ? OfficeController.halfWidth(text) : text).strip();
-    }
-
-    private List<Field> fields(Function<Fact, String> values) {
+    private List<FactField> fields(Function<Fact, String> values) {
         OfficeFacts facts = office.facts();
         return Stream.of(Fact.values())
                 .map(fact -> {
                     if (facts.isInCalendar(fact)) {
-                        return new Field(fact, dialogs.release().calendar().formatWeeklyHours(), true, false, "");
+                        return new FactField(fact, dialogs.release().calendar().formatWeeklyHours(), true, false, "");
                     }
                     boolean fixed = settings.isFromEnvironment(facts.settingOf(fact));
                     String value = values.apply(fact);
-                    return new Field(fact, value, false, fixed, fixed ? "" : problemWith(fact, value));
+                    return new FactField(fact, value, false, fixed, fixed ? "" : FactField.problemWith(fact, value));
                 })
                 .toList();
     }
 
-    private static String problemWith(Fact fact, String value) {
-        if (value.length() > longestOf(fact)) {
-            return "rejected.too-long";
-        }
-        if (fact.isPhone() && !OfficeController.isPhone(value)) {
-            return "rejected.office-phone";
-        }
-        return fact.isHours() && !value.isEmpty() && DutyHours.readWeek(value).isEmpty() ? "rejected.office-hours" : "";
-    }
-
-    private static int longestOf(Fact fact) {
-        return fact.isPhone() ? OfficeController.LONGEST_PHONE : fact.isContact() ? LONGEST_DETAIL : LONGEST_ANSWER;
-    }
-
-    private String show(List<Field> fields, boolean examples, Model model) {
+    private String show(List<FactField> fields, boolean examples, Model model) {
         model.addAttribute("fields", fields)
+                .addAttribute("owner", Owner.EVERYBODY)
                 .addAttribute("examples", examples)
                 .addAttribute("ownHours", dialogs.release().hasOwnHours(office));
         return "setup/facts";

@@ -254,8 +254,8 @@ class AssigneeCommands {
     }
 
     private Input.Outcome outcome(Ticket ticket, Result result, MessageContext context) {
-        Map<String, String> values = new HashMap<>(
-                formatter.scriptVariables(ticket, context.release().notices()));
+        Map<String, String> values = new HashMap<>(formatter.scriptVariables(
+                ticket, context.release().notices(), context.owners().organisations()));
         values.put("done", String.valueOf(result.done));
         values.put("lacks", result.lacks);
         if (result.internal) {

@@ -388,8 +388,10 @@ class TicketActionExecutor implements DialogActionExecutor {
     /** Returns the ticket's script variables. */
     Map<String, String> scriptVariables(Ticket ticket, MessageContext context) {
         Ticket seen = ticket.asSeenBy(context.resident().id(), context.directory());
-        Map<String, String> values =
-                formatter.forResidents().scriptVariables(seen, context.release().notices());
+        Map<String, String> values = formatter
+                .forResidents()
+                .scriptVariables(
+                        seen, context.release().notices(), context.owners().organisations());
         return context.isEnglish() ? formatter.inEnglish(context.directory()).translate(values, seen) : values;
     }
 

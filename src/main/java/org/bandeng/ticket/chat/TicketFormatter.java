@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import lombok.AccessLevel;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.Organisations;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.NotificationTexts;
@@ -177,7 +178,7 @@ public class TicketFormatter {
      * Returns the script variables that the ticket itself holds. The outcome of an action, such as {@code FindTicket}, also has
      * {@code ticket.assignee}, and its {@code ticket.late} stays true after an escalation.
      */
-    public Map<String, String> scriptVariables(Ticket ticket, NotificationTexts texts) {
+    public Map<String, String> scriptVariables(Ticket ticket, NotificationTexts texts, Organisations organisations) {
         Instant now = clock.instant();
         Routing routing = dialogs.release().config(Routing.class);
         Map<String, String> values = new HashMap<>();
@@ -189,7 +190,7 @@ public class TicketFormatter {
         ticket.parking().fields().forEach(field -> values.put("ticket." + field.getKey(), field.getValue()));
         values.put("ticket.status", ticket.status().code());
         values.put("ticket.due", due(ticket));
-        values.put("ticket.done", deadline(doneBy(ticket)));
+        values.put("ticket.done", deadline(doneBy(ticket, organisations)));
         values.put("ticket.today", String.valueOf(ticket.isForToday()));
         values.put("ticket.unattended", String.valueOf(isUnattended(ticket, routing)));
         values.put("ticket.assignee", "");
@@ -223,7 +224,7 @@ public class TicketFormatter {
     }
 
     /** The limit for resolving includes the time for accepting. A hold that stops the clock may last until its end. */
-    private @Nullable Instant doneBy(Ticket ticket) {
+    private @Nullable Instant doneBy(Ticket ticket, Organisations organisations) {
         OnHold hold = ticket.waiting();
         Instant end = ticket.dueAt();
         if (hold == null || end == null) {
@@ -231,6 +232,7 @@ public class TicketFormatter {
         }
         DialogRelease release = dialogs.release();
         Instant resumed = new Deadlines(release.config(Routing.class), release.calendar(), clock.getZone())
+                .among(organisations)
                 .resumed(ticket.assignment(), hold, ticket.countsElapsedTime(), end)
                 .resolveBy();
         Instant forVisit = ticket.assignment().resolveBy();

@@ -165,8 +165,10 @@ class WorkHandlers implements CommandHandlers {
                         : Mono.just(true))
                 .flatMap(ticket -> viewers.asSeenBy(member, ticket))
                 .map(ticket -> {
-                    known.putAll(
-                            formatter.scriptVariables(ticket, context.release().notices()));
+                    known.putAll(formatter.scriptVariables(
+                            ticket,
+                            context.release().notices(),
+                            context.owners().organisations()));
                     if (!member.id().equals(ticket.assignee()) && mustBeAcceptedFirst(ticket, command)) {
                         known.put("command", "accept-first");
                     }
@@ -230,7 +232,8 @@ class WorkHandlers implements CommandHandlers {
         if (fit.size() > 1) {
             return event(known, formatter.candidates(fit, texts));
         }
-        known.putAll(formatter.scriptVariables(fit.get(0), texts));
+        known.putAll(
+                formatter.scriptVariables(fit.get(0), texts, context.owners().organisations()));
         return event(known, List.of());
     }
 

@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.LocalFacts;
+import org.bandeng.community.OwnerRepository;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.settings.OfficeSettings;
@@ -40,6 +42,7 @@ class EmergencyWarnings implements TicketListener {
     private final Outbox outbox;
     private final TriageService triages;
     private final OfficeSettings office;
+    private final OwnerRepository owners;
     private final TicketDeliveries deliveries;
     private final TicketRepository tickets;
     private final ResidentRepository residents;
@@ -87,8 +90,13 @@ class EmergencyWarnings implements TicketListener {
                 .concatMap(residents::find)
                 .filter(resident -> !resident.openId().isCaller())
                 .concatMap(resident -> standingLine(resident, ticket)
-                        .flatMap(line -> outbox.put(message(resident, ticket, notice, line))))
+                        .zipWith(nightPhoneAt(ticket), (line, phone) -> message(resident, ticket, notice, line, phone))
+                        .flatMap(outbox::put))
                 .then();
+    }
+
+    private Mono<String> nightPhoneAt(Ticket ticket) {
+        return owners.current().map(all -> new LocalFacts(office, all, all.placeWithId(ticket.place())).nightPhone());
     }
 
     /** A neighbour who follows the ticket must not learn what its reporter has written, and gets the general card. */
@@ -101,7 +109,7 @@ class EmergencyWarnings implements TicketListener {
                         : CardAdvice.standingLine(dialogs.release(), triage));
     }
 
-    private OutgoingMessage message(Resident resident, Ticket ticket, String notice, String line) {
+    private OutgoingMessage message(Resident resident, Ticket ticket, String notice, String line, String phone) {
         Map<String, String> facts = formatter.notificationVariables(ticket);
         // The reporter's own words for the place are not for neighbours who follow the ticket.
         if (!resident.id().equals(ticket.resident())) {
@@ -116,23 +124,22 @@ class EmergencyWarnings implements TicketListener {
                 OutgoingMessage.Author.SYSTEM,
                 null,
                 resident.writesEnglish()
-                        ? line + "\n" + inEnglish(ticket)
-                        : withCard(dialogs.notices().render(notice, facts), line),
+                        ? line + "\n" + inEnglish(ticket, phone)
+                        : withCard(dialogs.notices().render(notice, facts), line, phone),
                 options,
                 Duration.ZERO,
                 Priority.URGENT);
     }
 
-    private String inEnglish(Ticket ticket) {
+    private String inEnglish(Ticket ticket, String phone) {
         return dialogs.notices()
                 .renderFilledLines(
                         "english-emergency-unaccepted",
-                        Map.of("ticket.number", ticket.number().toString(), "phone", office.nightPhone()));
+                        Map.of("ticket.number", ticket.number().toString(), "phone", phone));
     }
 
     /** Only the sentence with the three numbers gives way, so whatever an office has written stays. */
-    private String withCard(String warning, String line) {
-        String phone = office.nightPhone();
+    private String withCard(String warning, String line, String phone) {
         return line + "\n" + warning.replace(dialogs.notices().render("emergency-numbers", Map.of()), "")
                 + (phone.isEmpty() || warning.contains(phone)
                         ? ""

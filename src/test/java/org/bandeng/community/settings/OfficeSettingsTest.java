@@ -3,6 +3,7 @@ package org.bandeng.community.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.bandeng.community.LocalFacts;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,7 +22,8 @@ class OfficeSettingsTest {
     void theNightTelephoneComesFromTheAnswer(String answer, String number) {
         Map<String, String> stored = Map.of("bandeng.facts.night-repairs", answer, OfficeSettings.PHONE, "5550100");
 
-        assertThat(new OfficeSettings(name -> stored.getOrDefault(name, "")).nightPhone())
+        assertThat(LocalFacts.common(new OfficeSettings(name -> stored.getOrDefault(name, "")))
+                        .nightPhone())
                 .isEqualTo(number);
     }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.bandeng.community.OpenId;
+import org.bandeng.community.Owners;
 import org.bandeng.community.Resident;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.settings.OfficeFacts;
@@ -76,7 +78,14 @@ class AnswerChoiceTest {
                 InboundMessageWriter.Subjects.NONE,
                 ForcedReadings.RELEASE,
                 ForcedReadings.READER,
-                new MessageContext.Understood(words, List.of(), documents));
+                Owners.of(ForcedReadings.READER.directory()),
+                new MessageContext.Understood(
+                        words,
+                        List.of(),
+                        documents.entrySet().stream()
+                                .collect(Collectors.toMap(Map.Entry::getKey, each -> List.of(each.getValue()))),
+                        AskedEstates.NONE,
+                        ""));
         return new AnswerChoice(new Enquiry(words, earlier, null), context, office, Instant.EPOCH);
     }
 }

@@ -4,6 +4,8 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.community.OpenId;
+import org.bandeng.community.Owners;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.InboundMessageWriter;
@@ -42,6 +44,7 @@ final class FixedPlans {
                         program.bean(PlaceRepository.class).directory().block(),
                         null,
                         LocalDateTime.of(2026, 11, 24, 10, 0)),
+                Owners.of(new PlaceDirectory(List.of())),
                 MessageContext.Understood.NOTHING);
         Situation situation = new Situation(
                 release.scripts(),

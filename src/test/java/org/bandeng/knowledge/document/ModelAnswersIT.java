@@ -15,6 +15,7 @@ import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.LinkCodes;
+import org.bandeng.community.Owner;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -84,10 +85,9 @@ class ModelAnswersIT {
                         "--bandeng.llm.timeout=5s",
                         "--bandeng.llm.rest=0s"));
         noise = new ConfidentialScript(program);
-        DocumentService documents = program.bean(DocumentService.class);
-        documents.save(0, "居住证办理指南", "办居住证请到服务站3号窗口。", null).block();
-        documents.save(0, "户内维修收费表", "项目：更换水龙头；人工费：20元\n项目：疏通马桶；人工费：50元", null).block();
-        documents.save(0, "助餐通知", "老年食堂的送餐电话是13912345678。", null).block();
+        save("居住证办理指南", "办居住证请到服务站3号窗口。");
+        save("户内维修收费表", "项目：更换水龙头；人工费：20元\n项目：疏通马桶；人工费：50元");
+        save("助餐通知", "老年食堂的送餐电话是13912345678。");
     }
 
     @AfterAll
@@ -114,10 +114,10 @@ class ModelAnswersIT {
     @Test
     void getsAPriceWithItsChangeAndNoDisputedOne() {
         DocumentService documents = program.bean(DocumentService.class);
-        long id = documents.save(0, "租金表", "储藏室每月200元。\n自7月1日起调整为每月260元。", null).block();
+        long id = save("租金表", "储藏室每月200元。\n自7月1日起调整为每月260元。");
         stub(ANSWER, says("{\"answer\": \"每月260元。\", \"sources\": [1]}"));
         String amended = auntLi.says("请问储藏室怎么收费");
-        long rival = documents.save(0, "新租金表", "储藏室每月300元。", null).block();
+        long rival = save("新租金表", "储藏室每月300元。");
         String disputed = TestResident.of(program).says("请问储藏室怎么收费");
         documents.delete(id).then(documents.delete(rival)).block();
 
@@ -176,7 +176,8 @@ class ModelAnswersIT {
     void aQuestionInAConfidentialDialogIsNotSent() {
         auntLi.says("噪音");
 
-        assertThat(lookUp(QUESTION, ASK).answers().get(QUESTION).text()).contains("人工费50元");
+        assertThat(lookUp(QUESTION, ASK).answers().get(QUESTION).getFirst().text())
+                .contains("人工费50元");
         assertThat(sent(ANSWER)).isEmpty();
     }
 
@@ -194,7 +195,11 @@ class ModelAnswersIT {
         auntLi.says("你好");
         Command feature = new GeneralCommand.Feature("activities", GeneralCommand.Feature.Trigger.EXACT, 0, "", "", "");
 
-        assertThat(lookUp(QUESTION, feature, ASK).answers().get(QUESTION).text())
+        assertThat(lookUp(QUESTION, feature, ASK)
+                        .answers()
+                        .get(QUESTION)
+                        .getFirst()
+                        .text())
                 .contains("人工费50元");
         assertThat(sent(ANSWER)).isEmpty();
 
@@ -390,5 +395,11 @@ class ModelAnswersIT {
                         List.of(Map.of(
                                 "finish_reason", "stop", "message", Map.of("role", "assistant", "content", content)))),
                 200);
+    }
+
+    private static long save(String title, String content) {
+        return program.bean(DocumentService.class)
+                .save(org.bandeng.knowledge.document.Document.draft(0, title, content, null, Owner.EVERYBODY, true))
+                .block();
     }
 }

@@ -30,7 +30,7 @@ class FaqTest {
         assertThat(both.entries()).hasSize(2);
         assertThat(both.entries())
                 .filteredOn(Faq.Entry::own)
-                .containsExactly(new Faq.Entry(List.of("哪天体检"), "周六。", "居委会", LocalDate.of(2026, 12, 20), true));
+                .containsExactly(new Faq.Entry(List.of("哪天体检"), "周六。", "居委会", LocalDate.of(2026, 12, 20), true, ""));
     }
 
     @Test

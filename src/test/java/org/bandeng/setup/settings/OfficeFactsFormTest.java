@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OfficeFactsFormTest {
 
     private final OfficeFactsForm form =
-            new OfficeFactsForm(new FixedDialogs(Map.of("office-faq.yaml", "unanswered: [物业费多少]")), null);
+            new OfficeFactsForm(new FixedDialogs(Map.of("office-faq.yaml", "unanswered: [物业费多少]")), null, null);
 
     @ParameterizedTest
     @ValueSource(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.TownStories;
 import org.bandeng.community.AreaRoleRepository;
+import org.bandeng.community.Owners;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
@@ -346,6 +347,7 @@ class TicketActionsIT extends TownStories {
                 InboundMessageWriter.Subjects.NONE,
                 release,
                 new MessageReader(release.understanding(), directory(), null, LocalDateTime.now(clock)),
+                Owners.of(new PlaceDirectory(List.of())),
                 MessageContext.Understood.NOTHING);
         return program.bean(TicketActionExecutor.class)
                 .execute(action, context)

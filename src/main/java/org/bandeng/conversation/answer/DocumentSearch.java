@@ -1,0 +1,66 @@
+package org.bandeng.conversation.answer;
+
+import java.util.Map;
+import org.bandeng.community.Owner;
+import org.bandeng.community.Place;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.knowledge.DocumentSource;
+import org.bandeng.knowledge.DocumentSource.Clearance;
+import org.bandeng.knowledge.Enquiry;
+import org.bandeng.knowledge.FoundAnswer;
+import org.bandeng.nlu.TextVectorizer;
+import reactor.core.publisher.Mono;
+
+/** Searches one owner's documents for the estates that a message may be about. */
+record DocumentSearch(DocumentSource documents, Owner owner, MessageContext context) {
+
+    /**
+     * Answers a question. Returns a rejected answer where only a language model could, and it is not known yet that these are the
+     * resident's documents.
+     */
+    Mono<FoundAnswer> answer(EstateQuestion question, Mono<Clearance> clearance) {
+        Enquiry bare = question.bare();
+        if (!context.estates().allHave(owner)) {
+            return quotation(bare)
+                    .switchIfEmpty(clearance
+                            .filterWhen(_ -> documents.hasPassagesForModel(bare, owner, vectorizer()))
+                            .map(_ -> FoundAnswer.REJECTED.withOwner(owner)));
+        }
+        return underNameOfEstate(question)
+                .switchIfEmpty(Mono.defer(() ->
+                        documents.answer(bare, owner, vectorizer(), clearance).map(this::labelled)));
+    }
+
+    /** A document for several estates may have a row or a section for each. */
+    private Mono<FoundAnswer> underNameOfEstate(EstateQuestion question) {
+        Place estate = context.estates().known();
+        return estate == null || owner.estate() != null || !context.directory().hasSeveralEstates()
+                ? Mono.empty()
+                : quotation(question.naming(estate.name()))
+                        .filter(found -> AskedEstates.mentions(found.text() + found.source(), estate));
+    }
+
+    /** Returns a sure passage, without a language model. */
+    Mono<FoundAnswer> quotation(Enquiry enquiry) {
+        return documents.answer(enquiry, owner, vectorizer(), Mono.empty()).map(this::labelled);
+    }
+
+    /**
+     * Names the estate in the source, so that the resident sees whose answer it is. WeChat's own mark for generated text exists only
+     * for pushed messages, so that label is a part of the text too.
+     */
+    private FoundAnswer labelled(FoundAnswer answer) {
+        String estate = context.directory().nameOf(owner.estate());
+        String source = answer.source().contains(estate)
+                ? answer.source()
+                : context.render("source-of", Map.of("name", estate, "note", answer.source()));
+        return answer.isRejected()
+                ? answer
+                : answer.withSource(
+                        answer.generated() ? context.render("generated-from", Map.of("note", source)) : source);
+    }
+
+    private TextVectorizer vectorizer() {
+        return context.release().understanding().vectorizer();
+    }
+}

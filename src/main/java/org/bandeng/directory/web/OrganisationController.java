@@ -10,6 +10,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
 import org.bandeng.chinese.PhoneNumber;
 import org.bandeng.chinese.TypedNumber;
+import org.bandeng.community.AreaRole;
 import org.bandeng.community.AreaRoleRepository;
 import org.bandeng.community.DutyHours;
 import org.bandeng.community.Organisation;
@@ -18,13 +19,15 @@ import org.bandeng.community.OrganisationId;
 import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.Organisations;
 import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffId;
+import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.community.WorkAreas;
 import org.bandeng.directory.editor.OrganisationEditor;
 import org.bandeng.directory.editor.OrganisationEditor.Details;
-import org.bandeng.directory.web.StaffController.Person;
 import org.bandeng.ui.Form;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -61,7 +64,6 @@ class OrganisationController {
     private final PlaceRepository places;
     private final StaffRepository staff;
     private final AreaRoleRepository areaRoles;
-    private final StaffController people;
 
     /** @param of whose people are listed: an organisation's id, {@code none}, or empty for everybody */
     @GetMapping(PAGE)
@@ -78,8 +80,8 @@ class OrganisationController {
         int shown = text.isBlank() && of.isEmpty() && !ticked ? FIRST_PEOPLE : MAX_PEOPLE;
         return organisations
                 .current()
-                .flatMap(all -> overview(all).zipWith(people.find(text.strip()), (overview, found) -> {
-                    List<Person> listed = found.stream()
+                .flatMap(all -> overview(all).zipWith(find(text.strip()), (overview, found) -> {
+                    List<Employee> listed = found.stream()
                             .filter(person -> of.isEmpty() || of.equals(employerKey(person, all)))
                             // Accounts come first, because the inbox asks for their employers.
                             .sorted(Comparator.comparing(
@@ -98,7 +100,25 @@ class OrganisationController {
                 }));
     }
 
-    private static String employerKey(Person person, Organisations all) {
+    private Mono<List<Employee>> find(String text) {
+        StaffFilter filter = new StaffFilter(text, 0);
+        return areaRoles
+                .assignments()
+                .zipWith(places.directory(), WorkAreas::new)
+                .flatMap(areas -> staff.findActive()
+                        .filter(member -> filter.matches(member, areas))
+                        .map(member -> new Employee(member, areas.roles().of(member.id()), areas.directory()))
+                        .collectList());
+    }
+
+    /** A colleague in the list, which shows only their first role. */
+    record Employee(StaffMember member, List<AreaRole> posts, PlaceDirectory directory) {
+        public String firstArea() {
+            return StaffFilter.areaOf(posts.getFirst(), directory);
+        }
+    }
+
+    private static String employerKey(Employee person, Organisations all) {
         return all.employerOf(person.member().id())
                 .map(employer -> String.valueOf(employer.id().value()))
                 .orElse("none");

@@ -1,12 +1,12 @@
 package org.bandeng.dialog;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.dialog.slot.PlaceSlot;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +28,20 @@ public record Script(Head head, List<Step> steps, List<Line> lines, Map<String, 
     }
 
     public Script(Head head, List<Step> steps, List<Line> lines) {
-        this(
-                head,
-                steps,
-                lines,
-                questionsIn(steps)
-                        .collect(Collectors.toMap(
-                                Question::slot, question -> question.kind().type(), (one, same) -> one)));
+        this(head, steps, lines, typesIn(steps));
+    }
+
+    private static Map<String, ValueType> typesIn(List<Step> steps) {
+        Map<String, ValueType> types = new HashMap<>();
+        questionsIn(steps)
+                .forEach(question ->
+                        types.putIfAbsent(question.slot(), question.kind().type()));
+        for (Step step : steps) {
+            if (step instanceof Step.Set set) {
+                types.putIfAbsent(set.slot(), set.to().type());
+            }
+        }
+        return types;
     }
 
     /**

@@ -50,6 +50,25 @@ class DialogEngineTest {
     }
 
     @Test
+    void aValueThatIsSetKeepsItsType() {
+        Scripts setting = TinyScripts.scripts(TinyScripts.script("count", """
+                start: [数数]
+                steps:
+                  - set: two
+                    to: 1 + 1
+                  - set: many
+                    to: two > 1
+                  - when: many
+                    then:
+                      - say: 不止一个。
+                """));
+
+        assertThat(DialogEngine.turn(setting, ConversationState.EMPTY, Input.Words.of("数数"), Variables.NONE)
+                        .replies())
+                .containsExactly("不止一个。");
+    }
+
+    @Test
     void oneAnswerMayAnswerTwoQuestions() {
         say("灯");
         assertThat(say("3号楼2单元的路灯", STAIRWELL)).containsExactly("多久了？");

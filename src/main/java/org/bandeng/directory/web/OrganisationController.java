@@ -153,6 +153,7 @@ class OrganisationController {
         // A hotline such as 96156 is shorter than any other number.
         require(phone.matches("|[0-9]{5,6}") || !PhoneNumber.allIn(phone).isEmpty(), "office-phone", "phone");
         require(hours.isEmpty() || DutyHours.readWeek(hours).isPresent(), "office-hours", "hours");
+        require(hours.isEmpty() || Organisation.weekOf(hours).isPresent(), "too-few-hours", "hours");
         return new Details(name, form.choice("kind", Kind.class), phone.replace('\n', '、'), hours);
     }
 

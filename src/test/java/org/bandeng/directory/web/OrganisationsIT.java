@@ -40,7 +40,8 @@ class OrganisationsIT extends OrganisationStories {
         "name=幸福里物业服务中心, phone=, organisation-taken",
         "name=　, phone=, required",
         "name=长庆物业, phone=问老韩, office-phone",
-        "name=长庆物业, hours=看情况, office-hours"
+        "name=长庆物业, hours=看情况, office-hours",
+        "name=长庆物业, hours=周一 9:00-10:00, too-few-hours"
     })
     void refusesWrongDetails(String name, String other, String problem) throws Exception {
         String answer = tries(PAGE, "", "id=", name, other);

@@ -158,7 +158,11 @@ on('focusin', FIELD, field => {
   if (idOf(field)) { field.select(); }
   open(field);
 });
-on('click', FIELD, open);
+on('click', FIELD, field => {
+  // After a choice, the next name must replace the search and not be appended to it.
+  if (chipsOf(field) && one(':checked', chipsOf(field))) { field.select(); }
+  open(field);
+});
 on('input', FIELD, typed);
 on('compositionend', FIELD, typed);
 on('focusout', FIELD, field => {

@@ -114,16 +114,6 @@ class StaffController {
                         contacts.of(rows.stream().map(StaffMember::id).toList()).collectMap(StaffContacts.Contact::id));
     }
 
-    /** Finds the active staff by a part of their name, role or area. */
-    Mono<List<Person>> find(String text) {
-        StaffFilter filter = new StaffFilter(text, 0);
-        return links.workAreas()
-                .flatMap(areas -> staff.findActive()
-                        .filter(filter.matching(areas))
-                        .map(member -> person(member, areas))
-                        .collectList());
-    }
-
     private static Person person(StaffMember member, WorkAreas areas) {
         return new Person(
                 member,

@@ -1,5 +1,7 @@
 package org.bandeng.reporting;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -94,7 +96,22 @@ public sealed interface Block {
      *
      * @param widths of the columns, in percent
      */
-    record Table(List<String> header, List<Integer> widths, List<List<Cell>> rows) implements Block {}
+    record Table(List<String> header, List<Integer> widths, List<List<Cell>> rows) implements Block {
+        private static final int NAME_WIDTH = 20;
+
+        /** Creates a table whose figures share the width that the names leave. */
+        static Table even(List<String> header, List<List<Cell>> rows) {
+            int figures = header.size() - 1;
+            List<Integer> widths = new ArrayList<>(Collections.nCopies(figures, (100 - NAME_WIDTH) / figures));
+            widths.addFirst(100 - figures * widths.getFirst());
+            return new Table(header, widths, rows);
+        }
+
+        /** Returns it with only its first rows. */
+        public Table first(int count) {
+            return new Table(header, widths, rows.stream().limit(count).toList());
+        }
+    }
 
     /** Buildings, shaded by the number of their tickets. */
     record Buildings(List<Building> buildings) implements Block {

@@ -17,6 +17,7 @@ import org.bandeng.chinese.NaturalOrder;
 import org.bandeng.community.Place;
 import org.bandeng.reporting.Block.Bar;
 import org.bandeng.reporting.Block.Building;
+import org.bandeng.reporting.Block.Buildings;
 import org.bandeng.reporting.Block.Cell;
 import org.bandeng.reporting.Block.Chart;
 import org.bandeng.reporting.Block.Table;
@@ -246,6 +247,13 @@ record FigureBlocks(ReportWording words) {
                 .max()
                 .orElseThrow();
         return new Building(name, own.cell(Figure.OPENED), (int) Math.ceil(own.count(Figure.OPENED) * MAX_HEAT / most));
+    }
+
+    /** Returns the busiest buildings under their full names. */
+    static Buildings busiestBuildings(Figures figures, int limit) {
+        return new Buildings(busiest(figures, limit).stream()
+                .map(place -> building(place, place.fullName(), figures))
+                .toList());
     }
 
     /** Returns the buildings with the most new tickets, the busiest first. */

@@ -25,6 +25,21 @@ public record FigureQuery(DateRange days, Map<Dimension, List<String>> only, boo
         return new FigureQuery(days, Map.of(), true);
     }
 
+    /** Returns whether it is narrowed to a community, a company or an estate. */
+    public boolean isOfOnePart() {
+        return Jurisdiction.DIMENSIONS.stream().anyMatch(only::containsKey);
+    }
+
+    /** Returns whether it asks about the work that companies held, rather than about all that happened at some places. */
+    public boolean isOfCompanies() {
+        return only.containsKey(Dimension.COMPANY);
+    }
+
+    boolean admits(Dimension dimension, String key) {
+        List<String> keys = only.get(dimension);
+        return keys == null || keys.contains(key);
+    }
+
     FigureQuery narrowed(Dimension dimension, String... keys) {
         Map<Dimension, List<String>> narrower = new HashMap<>(only);
         narrower.put(dimension, List.of(keys));
@@ -47,15 +62,23 @@ public record FigureQuery(DateRange days, Map<Dimension, List<String>> only, boo
 
     /** Returns the query string, with its question mark. */
     public String parameters(Collection<Figure> figures) {
-        Stream<String> narrowed = Stream.of(Dimension.values())
-                .flatMap(dimension -> only.getOrDefault(dimension, List.of()).stream()
-                        .map(key -> dimension.code() + "=" + UriUtils.encode(key, StandardCharsets.UTF_8)));
         return Stream.of(
                         figures.stream().map(figure -> "figure=" + figure.code()),
                         Stream.of("from=" + days.first(), "until=" + days.last()),
-                        narrowed,
+                        narrowing(List.of(Dimension.values())),
                         Stream.of("report=true").filter(any -> forReport))
                 .flatMap(part -> part)
                 .collect(Collectors.joining("&", "?", ""));
+    }
+
+    /** Returns the parameters that choose its community, company and estate, each with its ampersand. */
+    public String partParameters() {
+        return narrowing(Jurisdiction.DIMENSIONS).map(each -> "&" + each).collect(Collectors.joining());
+    }
+
+    private Stream<String> narrowing(List<Dimension> dimensions) {
+        return dimensions.stream()
+                .flatMap(dimension -> only.getOrDefault(dimension, List.of()).stream()
+                        .map(key -> dimension.code() + "=" + UriUtils.encode(key, StandardCharsets.UTF_8)));
     }
 }

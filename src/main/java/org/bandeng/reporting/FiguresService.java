@@ -16,18 +16,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.NaturalOrder;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.data.ValidationException;
 import org.bandeng.dialog.Script;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.search.Dimension;
 import org.bandeng.ticket.search.Figure;
+import org.bandeng.ticket.search.PlaceKeys;
 import org.bandeng.ticket.search.Selection;
 import org.bandeng.ticket.search.TicketStatistics;
 import org.bandeng.topic.TopicStatistics;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -82,8 +86,11 @@ public class FiguresService {
     private final TopicStatistics topics;
     private final PublishedDialogs dialogs;
     private final PlaceRepository places;
+    private final OrganisationRepository organisations;
     private final StaffRepository staff;
     private final Clock clock;
+
+    private volatile @Nullable PlaceKeys lastKeys;
 
     private static Set<Figure> only(Predicate<Figure> wanted) {
         return Stream.of(Figure.values()).filter(wanted).collect(Collectors.toUnmodifiableSet());
@@ -93,7 +100,7 @@ public class FiguresService {
     public Mono<Selection> select(Scope scope, FigureQuery query) {
         Map<String, String> titles =
                 dialogs.scripts().all().stream().collect(Collectors.toMap(Script::name, Script::title));
-        return Mono.zip(places.directory(), query.forReport() ? confidential() : Mono.just(Selection.Withheld.NOTHING))
+        return Mono.zip(placeKeys(), query.forReport() ? confidential() : Mono.just(Selection.Withheld.NOTHING))
                 .map(known -> new Selection(
                         query.days().from(clock.getZone()),
                         query.days().until(clock.getZone()),
@@ -102,6 +109,22 @@ public class FiguresService {
                         titles,
                         known.getT2(),
                         query.only()));
+    }
+
+    /** Returns what somebody with this scope may compare. A {@link ValidationException} says that the query asks about something else. */
+    public Mono<Jurisdiction> jurisdiction(Scope scope, FigureQuery query) {
+        return placeKeys().map(keys -> new Jurisdiction(scope, keys)).doOnNext(reader -> reader.check(query));
+    }
+
+    private Mono<PlaceKeys> placeKeys() {
+        return places.directory().zipWith(organisations.current(), (directory, known) -> {
+            PlaceKeys keys = lastKeys;
+            if (keys == null || !keys.isOf(directory, known)) {
+                keys = new PlaceKeys(directory, known);
+                lastKeys = keys;
+            }
+            return keys;
+        });
     }
 
     private Mono<Selection.Withheld> confidential() {
@@ -114,13 +137,13 @@ public class FiguresService {
                 .map(numbers -> new Selection.Withheld(categories, numbers));
     }
 
-    Mono<Figures> figures(Scope scope, FigureQuery query, DateRange compared) {
+    Mono<Figures> figures(Scope scope, FigureQuery query, DateRange compared, boolean withGrids) {
         return Mono.zip(
                         total(scope, query, TOTAL),
                         total(scope, query.withDays(compared), WORK),
                         overTime(scope, query, query.days().barUnit(), Set.of(Figure.OPENED, Figure.FINISHED)),
                         named(Dimension.CATEGORY, scope, query),
-                        named(Dimension.GRID, scope, query),
+                        withGrids ? named(Dimension.GRID, scope, query) : Mono.just(List.<Group>of()),
                         buildings(scope, query))
                 .map(found -> new Figures(
                         found.getT1(), found.getT2(), found.getT3(), found.getT4(), found.getT5(), found.getT6()));

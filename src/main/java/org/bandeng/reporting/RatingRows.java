@@ -48,6 +48,7 @@ public class RatingRows {
      * @param sequel the steps that followed a low mark; empty for other marks
      */
     public record Row(
+            long id,
             TicketNumber number,
             String category,
             String place,
@@ -75,6 +76,7 @@ public class RatingRows {
                                                 known.getT1().get(rating.number()))
                                         .filter(visibility::covers)
                                         .map(ticket -> new Row(
+                                                rating.id(),
                                                 ticket.number(),
                                                 words.category(selection
                                                         .titles()

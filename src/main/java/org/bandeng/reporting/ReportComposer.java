@@ -2,18 +2,11 @@ package org.bandeng.reporting;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bandeng.chinese.NaturalOrder;
-import org.bandeng.community.Place;
-import org.bandeng.community.PlaceDirectory;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.reporting.Block.Bar;
-import org.bandeng.reporting.Block.Buildings;
 import org.bandeng.reporting.Block.Caption;
 import org.bandeng.reporting.Block.Cell;
 import org.bandeng.reporting.Block.Chart;
@@ -37,9 +30,6 @@ final class ReportComposer {
     private static final int MAX_BARS = 8;
     private static final int LEADING_CATEGORIES = 3;
 
-    /** More buildings than these would fill pages with zeros. */
-    private static final int MAX_BUILDINGS = 120;
-
     private static final int MAX_NUMBERS = 3;
 
     private final ReportData data;
@@ -58,30 +48,37 @@ final class ReportComposer {
 
     WorkReport compose() {
         overview();
+        rankings();
         categories();
         places();
         repeated();
         ratings();
-        topics();
-        neighbours();
-        visits();
+        // These are the community's work, also in a company's estates.
+        if (!isOfCompany()) {
+            topics();
+            neighbours();
+            visits();
+        }
         cases();
         method();
         ReportPeriod period = data.period();
         return new WorkReport(
-                words.own("title." + period.unit().code(), data.community()),
+                words.own("title." + period.unit().code(), marked(data.subject().name())),
                 words.own("period", words.time("date", period.first()), words.time("date", period.last())),
                 List.copyOf(blocks),
-                List.of(data.community(), words.time("date", data.madeAt())));
+                List.of(marked(data.subject().signature()), words.time("date", data.madeAt())));
+    }
+
+    /** The name stands in the title and under the report, so no copy of an invented one passes as real. */
+    private String marked(String name) {
+        return data.invented() ? words.shared("sample.community", name) : name;
     }
 
     private void overview() {
         section("overview");
         Group total = figures.total();
         blocks.add(new Paragraph(lead(total)));
-        if (!data.scope().isUnrestricted()) {
-            blocks.add(new Note(words.own("partial-area")));
-        }
+        coverage();
         if (!data.period().last().isBefore(data.madeAt().toLocalDate())) {
             blocks.add(new Note(words.own("unfinished", thisPeriod())));
         }
@@ -93,6 +90,43 @@ final class ReportComposer {
             blocks.add(
                     new Caption(words.own("backlog", words.time("date", data.madeAt()), total.count(Figure.OPEN_NOW))));
             blocks.add(shared.backlog(total));
+        }
+    }
+
+    private void coverage() {
+        List<String> chosen = data.subject().chosen(words);
+        if (!chosen.isEmpty()) {
+            blocks.add(new Note(words.own("chosen", String.join(words.own("between-items"), chosen))));
+        }
+        if (isOfCompany()) {
+            blocks.add(new Note(words.shared("figures.company.means")));
+        }
+        if (data.subject().isPartial()) {
+            blocks.add(new Note(words.own(isOfCompany() ? "partial-company" : "partial-area")));
+        }
+    }
+
+    private boolean isOfCompany() {
+        return figures.total().query().isOfCompanies();
+    }
+
+    /** A firm sees too little of a community's work to rank it. */
+    private void rankings() {
+        boolean firm = isOfCompany() || data.scope().firm() != null;
+        List<Comparison> ranked = data.comparisons().stream()
+                .filter(each -> !firm || each.dimension() != Dimension.COMMUNITY)
+                .toList();
+        if (ranked.isEmpty() || figures.total().totals().count(Figure.OPENED, Figure.FINISHED, Figure.LATE) == 0) {
+            return;
+        }
+        section("rankings");
+        blocks.add(new Paragraph(words.own("rankings")));
+        for (Comparison comparison : ranked) {
+            ComparisonTables tables = new ComparisonTables(comparison, words);
+            blocks.add(
+                    new Caption(words.own("rankings." + comparison.dimension().code())));
+            blocks.add(new Note(tables.explanation()));
+            blocks.add(tables.ranking());
         }
     }
 
@@ -155,49 +189,7 @@ final class ReportComposer {
     }
 
     private void places() {
-        Table grids = shared.grids(figures);
-        if (!figures.buildings().isEmpty() || !grids.rows().isEmpty()) {
-            section("places");
-        }
-        if (!figures.buildings().isEmpty()) {
-            buildings();
-        }
-        if (!grids.rows().isEmpty()) {
-            blocks.add(new Caption(words.shared("figures.byGrid")));
-            blocks.add(grids);
-        }
-    }
-
-    /** Shows all buildings of the scope in the order of their names. A large area shows only its busiest. */
-    private void buildings() {
-        PlaceDirectory directory = data.tickets().directory();
-        List<Place> busiest = FigureBlocks.busiest(figures, MAX_BUILDINGS);
-        List<Place> all = Stream.concat(
-                        busiest.stream(),
-                        directory.ofKind(Place.Kind.BUILDING).stream()
-                                .filter(each -> data.scope().contains(each.id())))
-                .distinct()
-                .toList();
-        (all.size() <= MAX_BUILDINGS ? all : busiest)
-                .stream()
-                        .sorted(Comparator.comparing(Place::fullName, NaturalOrder::compare))
-                        .collect(Collectors.groupingBy(
-                                directory::compoundOf,
-                                LinkedHashMap::new,
-                                Collectors.mapping(
-                                        each -> FigureBlocks.building(each, each.name(), figures),
-                                        Collectors.toList())))
-                        .forEach((compound, own) -> {
-                            blocks.add(new Caption(compound.name()));
-                            blocks.add(new Buildings(own));
-                        });
-        long elsewhere = figures.total().count(Figure.OPENED)
-                - busiest.stream()
-                        .mapToLong(each -> Objects.requireNonNull(
-                                        figures.buildings().get(each))
-                                .count(Figure.OPENED))
-                        .sum();
-        blocks.add(new Note(words.own(elsewhere == 0 ? "heat" : "heat.elsewhere", elsewhere)));
+        section("places", new ReportPlaces(figures, data.tickets().directory(), data.scope()).blocks(words));
     }
 
     private void repeated() {
@@ -306,17 +298,15 @@ final class ReportComposer {
     }
 
     private void neighbours() {
-        List<Block> told =
-                data.neighbours().blocks(words, thisPeriod(), data.madeAt().getZone());
-        if (!told.isEmpty()) {
-            section("neighbours");
-            blocks.addAll(told);
-        }
+        section(
+                "neighbours",
+                data.neighbours().blocks(words, thisPeriod(), data.madeAt().getZone()));
     }
 
     private void visits() {
         VisitCounts visits = data.visits();
-        if (visits.visits() == 0) {
+        // A visit has no place that a filter could match.
+        if (visits.visits() == 0 || figures.total().query().isOfOnePart()) {
             return;
         }
         section("visits");
@@ -356,8 +346,22 @@ final class ReportComposer {
         blocks.add(new Caption(words.own("method")));
         blocks.add(new Note(words.own("method.basis", words.time("time", data.madeAt()))));
         for (String figure : List.of("finished", "done", "onTime", "satisfied", "accepted", "resolved")) {
-            blocks.add(new Note(words.own(
-                    "method.figure", words.shared("figures." + figure), words.shared("figures." + figure + ".means"))));
+            define(figure);
+        }
+        if (!data.comparisons().isEmpty()) {
+            define("per-hundred");
+        }
+    }
+
+    private void define(String figure) {
+        blocks.add(new Note(words.own(
+                "method.figure", words.shared("figures." + figure), words.shared("figures." + figure + ".means"))));
+    }
+
+    private void section(String name, List<Block> content) {
+        if (!content.isEmpty()) {
+            section(name);
+            blocks.addAll(content);
         }
     }
 

@@ -12,16 +12,20 @@ import org.bandeng.visit.VisitCounts;
 /**
  * All that a work report is made of.
  *
+ * @param invented whether the figures include the sample month
+ * @param scope the places that it covers
  * @param marks the ratings of each mark
  */
 record ReportData(
-        String community,
+        ReportSubject subject,
+        boolean invented,
         ReportPeriod period,
         ZonedDateTime madeAt,
         Scope scope,
         ReportTickets tickets,
         Map<TicketNumber, Subject> subjects,
         Figures figures,
+        List<Comparison> comparisons,
         Map<String, Group> marks,
         List<TopicStatistics.Digest> topics,
         NeighbourlyWork neighbours,

@@ -57,7 +57,7 @@ public record ReportPeriod(Unit unit, LocalDate first) {
         return unit == Unit.YEAR && first.getYear() == today.getYear();
     }
 
-    DateRange days() {
+    public DateRange days() {
         return new DateRange(first, last());
     }
 

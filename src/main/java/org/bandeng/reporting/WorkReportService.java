@@ -6,7 +6,9 @@ import java.time.LocalDate;
 import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
@@ -15,8 +17,8 @@ import org.bandeng.community.Scope;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.inbox.AccessService;
 import org.bandeng.ticket.TicketNumber;
-import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.issue.TicketSubjects;
+import org.bandeng.ticket.search.Dimension;
 import org.bandeng.ticket.search.Figure;
 import org.bandeng.ticket.search.TicketStatistics;
 import org.bandeng.ticket.volunteer.VolunteerRepository;
@@ -38,6 +40,7 @@ public class WorkReportService {
     private final AccessService access;
     private final TicketStatistics statistics;
     private final FiguresService figures;
+    private final ComparisonService comparisons;
     private final TicketSubjects subjects;
     private final TopicStatistics topics;
     private final ActivityStatistics activities;
@@ -51,12 +54,20 @@ public class WorkReportService {
     /**
      * Returns the report.
      *
+     * @param only the community, company and estate that it is narrowed to, which the reader has checked
      * @param without tickets that must not become cases
      */
-    public Mono<WorkReport> make(StaffUser user, ReportPeriod period, Set<TicketNumber> without, Locale locale) {
-        return access.visibilityOf(user)
-                .flatMap(visibility -> reportTickets(period, visibility.scope())
-                        .flatMap(tickets -> data(user, visibility, period, tickets, without, locale)))
+    public Mono<WorkReport> make(
+            StaffUser user,
+            Jurisdiction reader,
+            ReportPeriod period,
+            Map<Dimension, List<String>> only,
+            Set<TicketNumber> without,
+            Locale locale) {
+        ReportSubject subject = new ReportSubject(
+                reader, FigureQuery.ofReport(period.days()).withOnly(only), user.id(), community.name());
+        return reportTickets(reader.scope(), subject.query())
+                .flatMap(tickets -> data(user, subject, period, tickets, without))
                 // Aggregating a district's month is too slow for the event loop.
                 .publishOn(Schedulers.boundedElastic())
                 .map(data -> new ReportComposer(data, new ReportWording(messages, locale)).compose());
@@ -82,36 +93,45 @@ public class WorkReportService {
 
     private Mono<ReportData> data(
             StaffUser user,
-            TicketVisibility visibility,
+            ReportSubject subject,
             ReportPeriod period,
             ReportTickets tickets,
-            Set<TicketNumber> without,
-            Locale locale) {
+            Set<TicketNumber> without) {
         ZoneId zone = clock.getZone();
-        Scope scope = visibility.scope();
-        FigureQuery query = FigureQuery.ofReport(period.days());
+        Scope scope = subject.reader().scope();
+        FigureQuery query = subject.query();
+        Scope covered = subject.reader().scopeIn(query);
         Instant from = period.days().from(zone);
         Instant until = period.days().until(zone);
         return Mono.zip(
-                        figures.figures(scope, query, period.comparedWith(LocalDate.now(clock))),
+                        figures.figures(
+                                scope,
+                                query,
+                                period.comparedWith(LocalDate.now(clock)),
+                                !subject.reader().hasManyGrids(query)),
                         figures.marks(scope, query),
-                        topics.underWay(from, until, scope).collectList(),
+                        topics.underWay(from, until, covered).collectList(),
                         // A recipient's address is encrypted, so no area can be matched with it.
                         visits.count(period.first(), period.last(), scope.isUnrestricted() ? null : user.id()),
                         cases.among(tickets.possibleCases(), without, user),
                         activities
-                                .heldIn(from, until, scope)
+                                .heldIn(from, until, covered)
                                 .collectList()
-                                .zipWith(volunteers.count(from, until, scope), NeighbourlyWork::new),
-                        subjects.between(from, until))
+                                .zipWith(volunteers.count(from, until, covered), NeighbourlyWork::new),
+                        subjects.between(from, until),
+                        comparisons
+                                .all(subject.reader(), query, ComparisonService.WORK)
+                                .collectList())
                 .map(parts -> new ReportData(
-                        name(locale),
+                        subject,
+                        community.hasSampleMonth(),
                         period,
                         ZonedDateTime.now(clock),
-                        scope,
+                        covered,
                         tickets,
                         parts.getT7(),
                         parts.getT1(),
+                        parts.getT8(),
                         parts.getT2(),
                         parts.getT3(),
                         parts.getT6(),
@@ -119,15 +139,8 @@ public class WorkReportService {
                         parts.getT5()));
     }
 
-    /** The name stands in the title and under the report, so no copy of an invented one passes as real. */
-    private String name(Locale locale) {
-        return community.hasSampleMonth()
-                ? messages.getMessage("sample.community", new Object[] {community.name()}, locale)
-                : community.name();
-    }
-
-    private Mono<ReportTickets> reportTickets(ReportPeriod period, Scope scope) {
-        return figures.select(scope, FigureQuery.ofReport(period.days()))
+    private Mono<ReportTickets> reportTickets(Scope scope, FigureQuery query) {
+        return figures.select(scope, query)
                 .flatMap(selection -> statistics
                         .tickets(selection, Figure.OPENED)
                         .collectList()

@@ -1,8 +1,17 @@
 package org.bandeng.reporting;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.bandeng.TownStories;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffId;
@@ -14,8 +23,10 @@ import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketService;
+import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
+import org.jsoup.parser.Parser;
 
 /** What the stories about figures and reports share. */
 abstract class FigureStories extends TownStories {
@@ -52,6 +63,26 @@ abstract class FigureStories extends TownStories {
         program.bean(TicketService.class)
                 .change(number, TicketCommand.fixed(Actor.steward(person(name)), result))
                 .block();
+    }
+
+    static void passesItsDeadline(TicketNumber number) {
+        clock.goOn(Duration.between(clock.instant(), ticket(number).dueAt()).plusMinutes(1));
+        await("a new deadline").until(() -> !ticket(number).isOverdue(clock.instant()));
+    }
+
+    static Document xml(Map<String, byte[]> word, String part) {
+        return Jsoup.parse(new String(word.get(part), StandardCharsets.UTF_8), Parser.xmlParser());
+    }
+
+    static Map<String, byte[]> unzip(byte[] file) throws IOException {
+        Map<String, byte[]> parts = new HashMap<>();
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(file))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                parts.put(entry.getName(), zip.readAllBytes());
+            }
+        }
+        assertThat(parts).containsKey("word/document.xml");
+        return parts;
     }
 
     /** Returns the value of a tile. */

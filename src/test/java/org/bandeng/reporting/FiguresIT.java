@@ -59,11 +59,6 @@ class FiguresIT extends FigureStories {
         assertThat(tile(figures, "现在已超时").text()).isEqualTo("0");
     }
 
-    private static void passesItsDeadline(TicketNumber number) {
-        clock.goOn(Duration.between(clock.instant(), ticket(number).dueAt()).plusMinutes(1));
-        await("a new deadline").until(() -> !ticket(number).isOverdue(clock.instant()));
-    }
-
     @Test
     void theTimeInWhichATicketWasFinishedIsNobodysOwn() throws Exception {
         TicketNumber number = TestResident.of(program).reports("1号楼2单元楼道灯坏了");
@@ -176,6 +171,18 @@ class FiguresIT extends FigureStories {
         assertThat(list.select("#total").text()).isEqualTo("共 1 件");
     }
 
+    @Test
+    void oneEstateHasNothingToCompare() throws Exception {
+        TestResident.of(program).reports("4号楼1单元楼道灯坏了");
+
+        for (String path : List.of(FIGURES, FIGURES + "/ratings", FIGURES + "/month?of=" + today())) {
+            Document page = page(path);
+            assertThat(page.select("#compare, select[name^=com], .picker [name=estate]"))
+                    .isEmpty();
+            assertThat(page.select("main").text()).doesNotContain("每百户", "排名");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "/tickets, 看不懂要列出哪个数字",
@@ -183,6 +190,10 @@ class FiguresIT extends FigureStories {
         "/tickets?figure=rated, 看不懂要列出哪个数字",
         "/tickets?figure=opened&from=2026-02-30, 看不懂",
         "/tickets?figure=opened&person=x%00&building=%27&page=-1, 没有符合条件的",
+        "?estate=x, 没有这个社区、物业公司或小区",
+        "/ratings?company=-, 没有这个社区、物业公司或小区",
+        "/week?community=99999999999999999999, 没有这个社区、物业公司或小区",
+        "/comparison.xlsx?from=2026-02-30, 看不懂",
         "/ratings?mark=6, 看不懂要列出哪个数字",
         "/ratings?from=2026-02-01&until=2026-01-01, 比结束日期晚",
         "/ratings.csv?from=2001-01-01, 最多统计 10 年"

@@ -4,18 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.bandeng.community.StaffMember;
 import org.bandeng.support.Clerk;
@@ -25,9 +21,7 @@ import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
-import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
-import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -369,20 +363,5 @@ class ReportStoriesIT extends FigureStories {
                 .containsAll(document.getAllElements().eachAttr("r:id"))
                 .containsAll(document.getAllElements().eachAttr("r:embed"));
         assertThat(document.select("wp|docPr").eachAttr("id")).doesNotHaveDuplicates();
-    }
-
-    private static Document xml(Map<String, byte[]> word, String part) {
-        return Jsoup.parse(new String(word.get(part), StandardCharsets.UTF_8), Parser.xmlParser());
-    }
-
-    private static Map<String, byte[]> unzip(byte[] file) throws IOException {
-        Map<String, byte[]> parts = new HashMap<>();
-        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(file))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                parts.put(entry.getName(), zip.readAllBytes());
-            }
-        }
-        assertThat(parts).containsKey("word/document.xml");
-        return parts;
     }
 }

@@ -12,11 +12,12 @@ import org.bandeng.data.Coded;
 import org.bandeng.data.ValidationException;
 import org.bandeng.reporting.DateRange;
 import org.bandeng.reporting.FigureQuery;
+import org.bandeng.reporting.Jurisdiction;
 import org.bandeng.ticket.search.Dimension;
 import org.bandeng.ticket.search.Figure;
 import org.springframework.util.MultiValueMap;
 
-/** Reads the address of a list behind a figure. A {@link ValidationException} says why it cannot be served. */
+/** Reads the address of a page of figures, or of a list behind one. A {@link ValidationException} says why it cannot be served. */
 record FigureForm(MultiValueMap<String, String> parameters) {
 
     /** The rows of one page. */
@@ -25,8 +26,22 @@ record FigureForm(MultiValueMap<String, String> parameters) {
     private static final String FIGURE = "figure";
 
     FigureQuery query(LocalDate today) {
+        return new FigureQuery(
+                days(today), only(List.of(Dimension.values())), value("report").equals("true"));
+    }
+
+    /** Returns the query of a page that can be narrowed only to a community, a company and an estate. */
+    FigureQuery partQuery(DateRange days) {
+        return new FigureQuery(days, only(Jurisdiction.DIMENSIONS), false);
+    }
+
+    DateRange days(LocalDate today) {
+        return DateRange.forStatistics(value("from"), value("until"), today);
+    }
+
+    private Map<Dimension, List<String>> only(List<Dimension> dimensions) {
         Map<Dimension, List<String>> only = new EnumMap<>(Dimension.class);
-        for (Dimension dimension : Dimension.values()) {
+        for (Dimension dimension : dimensions) {
             List<String> keys = values(dimension.code()).stream()
                     .filter(key -> dimension != Dimension.MARK
                             || Coded.find(Figure.class, key).isEmpty())
@@ -35,10 +50,7 @@ record FigureForm(MultiValueMap<String, String> parameters) {
                 only.put(dimension, keys);
             }
         }
-        return new FigureQuery(
-                DateRange.forStatistics(value("from"), value("until"), today),
-                only,
-                value("report").equals("true"));
+        return only;
     }
 
     /** Returns the figures of a list of tickets. */

@@ -7,8 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
@@ -21,10 +20,12 @@ import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.reporting.FigurePages;
 import org.bandeng.reporting.FigureQuery;
 import org.bandeng.reporting.FiguresService;
+import org.bandeng.reporting.Jurisdiction;
 import org.bandeng.reporting.RatingRows;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.search.Dimension;
 import org.bandeng.ticket.search.Figure;
+import org.bandeng.ticket.search.Selection;
 import org.bandeng.ticket.search.TicketStatistics;
 import org.bandeng.ui.Times;
 import org.springframework.context.MessageSource;
@@ -87,7 +88,7 @@ class RatingsController {
                         known.getT1(),
                         known.getT2(),
                         locale,
-                        model.addAttribute("people", new TreeMap<>(keyed(known.getT2())))))
+                        model.addAttribute("personName", nameOf(form.value(Dimension.PERSON.code()), known.getT2()))))
                 .doOnError(ValidationException.class, refused -> model.addAttribute("refusal", refused.code()))
                 .onErrorComplete(ValidationException.class)
                 .thenReturn("inbox/ratings");
@@ -104,26 +105,27 @@ class RatingsController {
                 .toList();
     }
 
-    private static Map<Long, String> keyed(Map<StaffId, String> names) {
-        return names.entrySet().stream()
-                .collect(Collectors.toMap(each -> each.getKey().value(), Map.Entry::getValue));
+    private static String nameOf(String key, Map<StaffId, String> names) {
+        return key.matches("[0-9]{1,18}") ? names.getOrDefault(new StaffId(Long.parseLong(key)), "") : "";
     }
 
     private Mono<?> fill(
             FigureForm form, TicketVisibility visibility, Map<StaffId, String> names, Locale locale, Model model) {
         FigureQuery query = form.query(times.today());
         Figure figure = form.ratingFigure();
-        return figures.select(visibility.scope(), query)
-                .flatMap(selection -> statistics
-                        .idsOf(selection, Set.of(figure))
+        String mark = query.only()
+                .getOrDefault(Dimension.MARK, List.of(figure.code()))
+                .getFirst();
+        return Mono.zip(figures.jurisdiction(visibility.scope(), query), figures.select(visibility.scope(), query))
+                .flatMap(known -> statistics
+                        .idsOf(known.getT2(), Set.of(figure))
                         .map(ids -> model.addAttribute("days", query.days())
+                                .addAttribute("mark", mark)
+                                .addAttribute("part", new PartFilter(known.getT1(), query))
+                                .addAttribute("narrowedTo", Narrowing.of(known.getT1(), known.getT2(), names))
                                 .addAttribute(
-                                        "mark",
-                                        query.only()
-                                                .getOrDefault(Dimension.MARK, List.of(figure.code()))
-                                                .get(0))
-                                .addAttribute("narrowedTo", Narrowing.of(selection, names))
-                                .addAttribute("summary", pages.ratings(visibility.scope(), query.withAnyMark(), locale))
+                                        "summary",
+                                        pages.ratings(known.getT1(), query.withAnyMark(), form.value("by"), locale))
                                 .addAttribute(
                                         "paging", new Paging(query.parameters(Set.of(figure)), form.page(), ids.length))
                                 .addAttribute(
@@ -132,13 +134,13 @@ class RatingsController {
                                                 Arrays.stream(form.shownOf(ids))
                                                         .boxed()
                                                         .toList(),
-                                                selection,
+                                                known.getT2(),
                                                 visibility,
                                                 locale))));
     }
 
     @GetMapping("/inbox/figures/ratings.{format:csv|xlsx}")
-    ResponseEntity<Flux<DataBuffer>> export(
+    Mono<ResponseEntity<Flux<DataBuffer>>> export(
             @AuthenticationPrincipal StaffUser user,
             @PathVariable String format,
             @RequestParam MultiValueMap<String, String> parameters,
@@ -146,21 +148,45 @@ class RatingsController {
         FigureForm form = new FigureForm(parameters);
         FigureQuery query = form.query(times.today());
         Set<Figure> figure = Set.of(form.ratingFigure());
-        Flux<List<List<Object>>> batches = access.visibilityOf(user)
-                .flatMapMany(visibility -> figures.select(visibility.scope(), query)
-                        .flatMapMany(selection -> statistics
-                                .idsOf(selection, figure)
-                                .flatMapMany(ids ->
-                                        Flux.fromStream(Arrays.stream(ids).boxed()))
-                                .buffer(BATCH_SIZE)
-                                .concatMap(ids -> rows.of(ids, selection, visibility, locale))))
-                .map(batch -> batch.stream().map(this::cells).toList());
-        List<String> header = COLUMNS.stream()
+        return access.visibilityOf(user)
+                .flatMap(visibility -> figures.jurisdiction(visibility.scope(), query)
+                        .zipWith(figures.select(visibility.scope(), query), (reader, selection) -> {
+                            Flux<List<List<Object>>> batches = statistics
+                                    .idsOf(selection, figure)
+                                    .flatMapMany(ids ->
+                                            Flux.fromStream(Arrays.stream(ids).boxed()))
+                                    .buffer(BATCH_SIZE)
+                                    .concatMap(ids -> lines(ids, reader, selection, visibility, locale));
+                            return SpreadsheetDownloads.in(format, "ratings", header(reader, locale), batches);
+                        }));
+    }
+
+    /** Returns the dimensions that have a column, after the others. */
+    private static List<Dimension> compared(Jurisdiction reader) {
+        return Jurisdiction.DIMENSIONS.stream().filter(reader::compares).toList();
+    }
+
+    private List<String> header(Jurisdiction reader, Locale locale) {
+        return Stream.concat(COLUMNS.stream(), compared(reader).stream().map(each -> "figures." + each.code()))
                 .map(key -> messages.getMessage(key, null, locale))
                 .toList();
-        return format.equals("csv")
-                ? SpreadsheetDownloads.csv("ratings", header, batches)
-                : SpreadsheetDownloads.xlsx("ratings", header, batches);
+    }
+
+    private Mono<List<List<Object>>> lines(
+            List<Long> ids, Jurisdiction reader, Selection selection, TicketVisibility visibility, Locale locale) {
+        return Flux.fromIterable(compared(reader))
+                .concatMap(dimension -> statistics
+                        .keysOfSurveys(dimension, selection, ids)
+                        .<LongFunction<String>>map(
+                                keys -> id -> reader.nameOf(dimension, keys.getOrDefault(id, Dimension.NONE))))
+                .collectList()
+                .flatMap(names -> rows.of(ids, selection, visibility, locale)
+                        .map(batch -> batch.stream()
+                                .map(row -> Stream.concat(
+                                                cells(row).stream(),
+                                                names.stream().map(name -> name.apply(row.id())))
+                                        .toList())
+                                .toList()));
     }
 
     private List<Object> cells(RatingRows.Row row) {

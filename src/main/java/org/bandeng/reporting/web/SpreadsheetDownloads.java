@@ -34,6 +34,12 @@ final class SpreadsheetDownloads {
 
     private SpreadsheetDownloads() {}
 
+    /** @param format {@code csv} or {@code xlsx} */
+    static ResponseEntity<Flux<DataBuffer>> in(
+            String format, String name, List<String> header, Flux<List<List<Object>>> batches) {
+        return format.equals("csv") ? csv(name, header, batches) : xlsx(name, header, batches);
+    }
+
     static ResponseEntity<Flux<DataBuffer>> csv(String name, List<String> header, Flux<List<List<Object>>> batches) {
         return file(
                 name + ".csv",

@@ -24,7 +24,7 @@ public enum Figure implements Coded {
     KEPT(
             FigureSource.FINISHED,
             "(t.late_since is null or not exists (select from (%s) missed where holder is not distinct from t.assignee_id))"
-                    .formatted(FigureSource.MISSED_DEADLINES)),
+                    .formatted(FigureSource.missedDeadlines())),
     /** The tickets that missed a deadline, once for each person who held them at such a time. */
     MISSED(FigureSource.MISSED, "true"),
 
@@ -64,42 +64,38 @@ public enum Figure implements Coded {
     /** The answers that can reopen the ticket. */
     LOW(FigureSource.SURVEYS, isLow("s")),
     /** The first such answer of each resident on each ticket. */
-    UNHAPPY(FigureSource.SURVEYS, LOW.condition + """
+    UNHAPPY(FigureSource.SURVEYS, LOW.definition.condition() + """
              and not exists (select from survey o where o.ticket_id = t.id and o.resident_id = s.resident_id and o.id < s.id and %s)""".formatted(isLow("o"))),
     /** Those of them whose resident's last answer on the ticket is a good mark. */
-    WON_BACK(FigureSource.SURVEYS, UNHAPPY.condition + """
+    WON_BACK(FigureSource.SURVEYS, UNHAPPY.definition.condition() + """
              and (select score from survey o where o.ticket_id = t.id and o.resident_id = s.resident_id and answered_at is not null
                 order by id desc limit 1) >=\s""" + Figure.LOWEST_GOOD_MARK);
 
     public static final int LOWEST_GOOD_MARK = 4;
 
-    private final FigureSource source;
-    private final String condition;
-    private final String measure;
+    @SuppressWarnings("ImmutableEnumChecker") // A record of texts and a constant.
+    private final FigureDefinition definition;
+
     private final boolean count;
 
     Figure(FigureSource source, String condition) {
-        this.source = source;
-        this.condition = condition;
+        this.definition = FigureDefinition.count(source, condition);
         this.count = true;
-        this.measure = "nullif(count(*) filter (where %s), 0)::float8".formatted(condition);
     }
 
     Figure(FigureSource source, String start, String end) {
-        this.source = source;
-        this.condition = "true";
+        this.definition = FigureDefinition.median(source, start, end);
         this.count = false;
-        this.measure = "percentile_cont(0.5) within group (order by date_part('epoch', %s - %s))".formatted(end, start);
     }
 
     /** Returns whether its rows are surveys rather than tickets. */
     public boolean countsSurveys() {
-        return source == FigureSource.SURVEYS;
+        return definition.source() == FigureSource.SURVEYS;
     }
 
     /** Returns whether it tells how things stand now, so that the period plays no part. */
     public boolean isAboutNow() {
-        return source == FigureSource.OPEN_NOW;
+        return definition.source() == FigureSource.OPEN_NOW;
     }
 
     /** Returns whether it counts rows, which can be listed, rather than measuring a time. */
@@ -107,18 +103,14 @@ public enum Figure implements Coded {
         return count;
     }
 
-    FigureSource source() {
-        return source;
-    }
-
-    /** Returns the SQL for its value in a group of its source's rows: a number or a time in seconds, and null for no rows. */
-    String measure() {
-        return measure;
+    /** Returns what it means for these rows. */
+    FigureDefinition in(Selection selection) {
+        return selection.isOfCompanies() ? CompanyFigures.DEFINITIONS.getOrDefault(this, definition) : definition;
     }
 
     /** Returns the SQL from {@code from} to the end of the conditions. */
     String rowsOf(Selection selection) {
-        return source.rowsOf(selection) + " and " + condition;
+        return in(selection).rowsOf(selection);
     }
 
     /** Returns the SQL for a survey of a ticket {@code t}. After an emergency, the neutral mark is low too. */

@@ -26,6 +26,7 @@ public class RatingQueries {
      * @param laterMark the same resident's last mark after a later resolution, or null
      */
     public record Rating(
+            long id,
             TicketNumber number,
             Instant askedAt,
             @Nullable Instant answeredAt,
@@ -41,7 +42,7 @@ public class RatingQueries {
     /** Returns the surveys in the order of their ids. */
     public Flux<Rating> withIds(List<Long> ids) {
         return sql.query(Rating.class, """
-                select t.number, s.asked_at, s.answered_at, s.score as mark, %s as low,
+                select s.id, t.number, s.asked_at, s.answered_at, s.score as mark, %s as low,
                     coalesce(s.comment, '') as remark, s.resolver_id, since.reopened_at, since.called_back_at,
                     case when t.status in ('resolved', 'closed') and t.resolved_at > s.asked_at then t.resolved_at end as resolved_again_at,
                     (select score from survey o where o.ticket_id = t.id and o.resident_id = s.resident_id and o.id > s.id

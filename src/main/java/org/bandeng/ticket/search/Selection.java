@@ -1,18 +1,12 @@
 package org.bandeng.ticket.search;
 
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import lombok.With;
-import org.bandeng.community.Grid;
-import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
-import org.bandeng.community.PlaceId;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffMember;
 import org.bandeng.data.SqlParameters;
@@ -32,10 +26,13 @@ public record Selection(
         Instant from,
         Instant until,
         Scope scope,
-        PlaceDirectory directory,
+        PlaceKeys places,
         Map<String, String> titles,
         Withheld withheld,
         Map<Dimension, List<String>> only) {
+
+    private static final Set<Dimension> BY_PLACE =
+            Set.of(Dimension.COMMUNITY, Dimension.ESTATE, Dimension.GRID, Dimension.BUILDING);
 
     /** The tickets that count, but under no category and at no place. */
     public record Withheld(Set<String> categories, Set<TicketNumber> numbers) {
@@ -44,6 +41,15 @@ public record Selection(
         public boolean covers(String category, TicketNumber number) {
             return categories.contains(category) || numbers.contains(number);
         }
+    }
+
+    public PlaceDirectory directory() {
+        return places.directory();
+    }
+
+    /** Returns whether it looks at the work of companies, whose figures {@link CompanyFigures} defines. */
+    public boolean isOfCompanies() {
+        return only.containsKey(Dimension.COMPANY);
     }
 
     /** Returns the SQL condition for a row of a {@link FigureSource}. */
@@ -56,12 +62,6 @@ public record Selection(
     }
 
     SqlParameters parameters(Instant now) {
-        Map<PlaceId, String> grids = keys(place -> directory.gridsOf(place).stream()
-                .filter(grid -> grid.kind() == Grid.Kind.GRID)
-                .findFirst()
-                .map(Grid::fullName));
-        Map<PlaceId, String> buildings = keys(
-                place -> Optional.ofNullable(directory.buildingOf(place.id())).map(id -> String.valueOf(id.value())));
         SqlParameters values = new SqlParameters()
                 .with("from", from)
                 .with("until", until)
@@ -70,22 +70,10 @@ public record Selection(
                 .with("seen", scope.ids())
                 .with("scripts", titles.keySet())
                 .with("titles", titles.values())
-                .with("grid_places", grids.keySet())
-                .with("grids", grids.values())
-                .with("building_places", buildings.keySet())
-                .with("buildings", buildings.values())
                 .with("secret_categories", withheld.categories)
                 .with("secret_numbers", withheld.numbers);
         only.forEach((dimension, keys) -> values.with("only_" + dimension.code(), keys));
+        BY_PLACE.forEach(dimension -> values.with(dimension.code() + "_keys", places.asJson(dimension)));
         return values;
-    }
-
-    /** Includes retired and merged places, which old tickets still name. */
-    private Map<PlaceId, String> keys(Function<Place, Optional<String>> key) {
-        Map<PlaceId, String> keys = new HashMap<>();
-        directory
-                .idsOf(place -> true)
-                .forEach(id -> directory.place(id).flatMap(key).ifPresent(found -> keys.put(id, found)));
-        return keys;
     }
 }

@@ -64,14 +64,17 @@ public class TicketStatistics {
             String key, Selection selection, Set<Figure> figures, SqlParameters values) {
         String query = figures.stream()
                 .sorted()
-                .collect(Collectors.groupingBy(Figure::source, TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        figure -> figure.in(selection).source(), TreeMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
                 .map(pass -> "select %s as key, unnest(%s) as figure, unnest(%s) as value%s group by 1"
                         .formatted(
                                 key,
                                 array(pass.getValue(), figure -> "'" + figure.name() + "'"),
-                                array(pass.getValue(), Figure::measure),
+                                array(
+                                        pass.getValue(),
+                                        figure -> figure.in(selection).measure()),
                                 pass.getKey().rowsOf(selection)))
                 .collect(Collectors.joining(" union all "));
         return sql.query(Value.class, query, values)
@@ -102,16 +105,28 @@ public class TicketStatistics {
 
     private record Missed(TicketId id, Instant at) {}
 
-    /** Returns for some tickets when a deadline first passed in the hands of the selected person. */
-    public Mono<Map<TicketId, Instant>> missedAt(Selection selection, long[] tickets) {
+    /** Returns for some tickets when a deadline first passed in the hands of the selected person or company. */
+    public Mono<Map<TicketId, Instant>> missedAt(Selection selection, Figure missed, long[] tickets) {
         return sql.query(
                         Missed.class,
                         "select f.id, min(f.at) as at%s and t.id = any(:ids::bigint[]) group by 1"
-                                .formatted(Figure.MISSED.rowsOf(selection)),
+                                .formatted(missed.rowsOf(selection)),
                         selection
                                 .parameters(clock.instant())
                                 .with("ids", LongStream.of(tickets).boxed().toList()))
                 .collectMap(Missed::id, Missed::at);
+    }
+
+    private record Key(long id, String key) {}
+
+    /** Returns the key that each of these surveys has. */
+    public Mono<Map<Long, String>> keysOfSurveys(Dimension dimension, Selection selection, List<Long> surveys) {
+        return sql.query(
+                        Key.class,
+                        "select f.id, %s as key%s and f.id = any(:ids::bigint[])"
+                                .formatted(dimension.key(), Figure.ASKED.rowsOf(selection)),
+                        selection.parameters(clock.instant()).with("ids", surveys))
+                .collectMap(Key::id, Key::key);
     }
 
     /** Returns the tickets that a figure counts, the oldest first. Meant for a year at most. */

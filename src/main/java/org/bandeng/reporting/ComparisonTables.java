@@ -97,8 +97,7 @@ record ComparisonTables(Comparison comparison, ReportWording words) {
         return Cell.of(1
                 + comparison.rows().stream()
                         .filter(other -> !other.group().name().isEmpty())
-                        .map(other -> percent(Rate.ON_TIME, other))
-                        .filter(other -> other != null && other > own)
+                        .filter(other -> Objects.requireNonNullElse(percent(Rate.ON_TIME, other), 0) > own)
                         .count());
     }
 

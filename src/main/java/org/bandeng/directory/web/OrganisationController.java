@@ -106,7 +106,7 @@ class OrganisationController {
                 .assignments()
                 .zipWith(places.directory(), WorkAreas::new)
                 .flatMap(areas -> staff.findActive()
-                        .filter(member -> filter.matches(member, areas))
+                        .filter(filter.matching(areas))
                         .map(member -> new Employee(member, areas.roles().of(member.id()), areas.directory()))
                         .collectList());
     }

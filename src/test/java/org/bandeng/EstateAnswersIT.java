@@ -125,6 +125,40 @@ class EstateAnswersIT extends CompanyStories {
     }
 
     @Test
+    void aRephrasedQuestionGetsNoFurtherOwnersFee() throws Exception {
+        uploads("石油北苑收费标准", "装修押金每户2000元。");
+        uploads("装修须知", "装修押金每户999元。");
+        TestResident resident = livingAt("石油北苑3号楼1单元");
+
+        assertThat(resident.says("装修押金多少钱")).contains("2000元");
+        assertThat(resident.says("请问装修押金要多少")).doesNotContain("999元");
+    }
+
+    @Test
+    void aFollowUpIsAboutTheEstateNamedLast() throws Exception {
+        for (String estate : List.of("金水湾", "石油北苑")) {
+            enters(clerk, estate, "property-fee", estate + "物业费每平方米2元。");
+            enters(clerk, estate, "paying-fees", "到" + estate + "前台交。");
+        }
+        TestResident resident = TestResident.of(program);
+        resident.says("金水湾物业费多少");
+
+        assertThat(resident.says("那石油北苑呢")).contains("石油北苑物业费");
+        assertThat(resident.says("在哪交")).contains("到石油北苑前台交");
+    }
+
+    @Test
+    void anotherQuestionInsteadOfTheEstateIsAnswered() throws Exception {
+        enters(clerk, "金水湾", "property-fee", "物业费每平方米2.5元。");
+        enters(clerk, "金水湾", "parking-fee", "停车每月300元。");
+        TestResident resident = TestResident.of(program);
+        resident.says("物业费多少钱");
+
+        assertThat(resident.says("居住证怎么办")).contains("居住登记", ASKS);
+        assertThat(resident.says("金水湾停车费多少")).contains("300元");
+    }
+
+    @Test
     void anEstatesFactComesBeforeACommonDocument() throws Exception {
         uploads("收费标准", "物业费每平方米每月1.2元。");
         enters(clerk, "金水湾", "property-fee", "物业费每平方米2.5元。");
@@ -185,6 +219,7 @@ class EstateAnswersIT extends CompanyStories {
                         post(company, "/inbox/facts", Map.of("owner", code("金水湾"), "property-fee", "免费")),
                         post(company, "/inbox/facts", Map.of("owner", code("石油社区"), "property-fee", "免费")),
                         post(company, foreign + "/delete", Map.of()),
+                        post(company, foreign.replace("/doc", "/%64oc") + "/delete", Map.of("allowed[0].x", "1")),
                         post(company, foreign + "/owner", Map.of("owner", code("长庆物业")))))
                 .extracting(HttpResponse::statusCode)
                 .containsOnly(403);

@@ -1,5 +1,6 @@
 package org.bandeng.community;
 
+import org.bandeng.community.settings.OfficeFacts;
 import java.util.List;
 import org.bandeng.community.settings.Fact;
 import org.bandeng.community.settings.OfficeSettings;
@@ -26,6 +27,12 @@ public record LocalFacts(
 
     /** Returns the nearest owner that has entered a fact; everybody if none has. */
     public Owner ownerOf(Fact fact) {
+        OfficeFacts common = office.facts();
+        // With one estate there is only the page of common facts, so what it shows must hold.
+        if (!owners.directory().hasSeveralEstates() && !common.isExample(fact) && !common.get(fact).isEmpty()) {
+            return Owner.EVERYBODY;
+        }
+
         return owners.at(place).stream()
                 .filter(owner -> !owners.factOf(owner, fact).isEmpty())
                 .findFirst()

@@ -1,5 +1,6 @@
 package org.bandeng.community;
 
+import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,7 +111,14 @@ public final class Organisations {
     /** Returns an organisation's own week with the office's holidays; the office's calendar if it has entered no hours. */
     public BusinessCalendar calendarOf(@Nullable OrganisationId id, BusinessCalendar office) {
         BusinessCalendar own = weeks.get(id);
-        return own == null ? office : new BusinessCalendar(own.week(), office.holidays(), office.workdays());
+        if (own == null) {
+            return office;
+        }
+        // A make-up workday has Monday's hours, which must not replace those of a day that is worked anyway.
+        Set<LocalDate> workdays = office.workdays().stream()
+                .filter(day -> own.hoursOn(day).isEmpty())
+                .collect(Collectors.toSet());
+        return new BusinessCalendar(own.week(), office.holidays(), workdays);
     }
 
     /** Returns the organisation above the communities; empty if it is not known. */

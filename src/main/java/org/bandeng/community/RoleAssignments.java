@@ -250,10 +250,10 @@ public final class RoleAssignments {
         return of(staff).stream().map(AreaRole::role).distinct().collect(Collectors.joining("、"));
     }
 
-    /** Somebody without a role works the office's hours. */
+    /** Somebody without a role works their employer's hours, or else the office's. */
     public boolean isOnDuty(StaffId staff, BusinessCalendar office, LocalDateTime now) {
         return of(staff).isEmpty()
-                ? office.isOpen(now) && !leaves.isAway(staff, now.toLocalDate())
+                ? organisations().calendarOf(organisations().employerOf(staff).map(Organisation::id).orElse(null), office).isOpen(now) && !leaves.isAway(staff, now.toLocalDate())
                 : of(staff).stream().anyMatch(role -> isOnDuty(role, office, now));
     }
 

@@ -204,7 +204,7 @@ public class DialogRunner {
             boolean needsEstate =
                     actions.needsEstate(find) || (answer.equals(FoundAnswer.NONE) && choice.needsEstate());
             if (!answer.equals(FoundAnswer.NONE)) {
-                question = enquiry.subject();
+                question = choice.subject();
                 given = context.before().answersGiven(now).with(find.question(), answer, now);
             } else if (enquiry.isFollowUp() && !needsEstate) {
                 replies.add(context.part(ReplyPart.Kind.ANSWER, "follow-up-unknown", Map.of()));

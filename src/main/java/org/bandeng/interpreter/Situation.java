@@ -196,6 +196,12 @@ public record Situation(
         return dialogQuestion().flatMap(question -> scripts.named(question.script()));
     }
 
+    /** Returns whether the bot has asked what the sender wants to know. It may also ask for their estate. */
+    public boolean awaitsQuestion() {
+        return askingScript().filter(Script::answersQuestions).isPresent()
+                && dialogQuestion().filter(OpenQuestion.OfDialog::isForPlace).isEmpty();
+    }
+
     /** Returns whether a script's question is open and of this sort. */
     public boolean isAsking(Predicate<OpenQuestion.OfDialog> sort) {
         return dialogQuestion().filter(sort).isPresent();

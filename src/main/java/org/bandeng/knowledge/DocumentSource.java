@@ -1,5 +1,8 @@
 package org.bandeng.knowledge;
 
+import java.util.function.Predicate;
+import lombok.With;
+import org.bandeng.nlu.passage.Passage;
 import java.util.Set;
 import org.bandeng.community.Owner;
 import org.bandeng.nlu.TextVectorizer;
@@ -25,6 +28,12 @@ public interface DocumentSource {
      * The permission to send a question to a language model.
      *
      * @param senderName must be masked; empty if it is not known
+     * @param readable the passages that the model may get
      */
-    record Clearance(String senderName) {}
+    record Clearance(String senderName, @With Predicate<Passage> readable) {
+
+        public Clearance(String senderName) {
+            this(senderName, _ -> true);
+        }
+    }
 }

@@ -18,12 +18,13 @@ import org.jspecify.annotations.Nullable;
 /** Chooses the answer to a question. While the estate is unknown, there is one only if every candidate has the same. Pure. */
 public final class AnswerChoice {
 
+    private final EstateQuestion question;
     private final AskedEstates estates;
     private final Map<@Nullable Place, EstateAnswer> answers = new HashMap<>();
     private final Function<@Nullable Place, EstateAnswer> inEstate;
 
     public AnswerChoice(Enquiry enquiry, MessageContext context, OfficeSettings office, Instant now) {
-        EstateQuestion question = EstateQuestion.of(enquiry, context);
+        this.question = EstateQuestion.of(enquiry, context);
         this.estates = context.estates();
         this.inEstate = estate ->
                 answers.computeIfAbsent(estate, _ -> new EstateAnswer(question, estate, context, office, now));
@@ -41,6 +42,12 @@ public final class AnswerChoice {
 
     private Optional<FoundAnswer> agreed(Function<EstateAnswer, Optional<FoundAnswer>> answer) {
         return estates.agreed(inEstate.andThen(answer)).filter(found -> !found.isRejected());
+    }
+
+    /** Returns the question that the next follow-up takes its subject from. It names the estate that was asked about last. */
+    public String subject() {
+        Place estate = estates.named() ? estates.known() : null;
+        return (estate == null ? question.asked() : question.naming(estate.name())).subject();
     }
 
     /** Returns whether the candidates have different answers. */

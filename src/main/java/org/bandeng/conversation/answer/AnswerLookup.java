@@ -138,7 +138,7 @@ public class AnswerLookup {
                             .switchIfEmpty(Mono.defer(() -> costOfReport(enquiry, search, plan)))
                             .switchIfEmpty(Mono.justOrEmpty(packaged)
                                     .flatMap(usual -> insteadOfPackaged(enquiry, usual, search))))
-                    .filter(answer -> answer.isRejected() || given.allow(enquiry.text(), answer))
+                    .mapNotNull(answer -> given.unlessRepeated(enquiry.text(), answer))
                     .collectList()
                     .map(answers -> Map.entry(enquiry.text(), answers));
         });

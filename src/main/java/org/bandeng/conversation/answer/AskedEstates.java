@@ -166,17 +166,27 @@ public record AskedEstates(Owners owners, List<Place> candidates, boolean named,
                 .findFirst();
     }
 
-    /** An office may have written one estate's fee for everybody, perhaps when it had no other estate. */
-    private boolean isForOthers(FoundAnswer answer, String question, @Nullable Place estate) {
-        String words = (QuestionForms.PRICE.occurIn(question) ? answer.text() : "") + (named ? answer.source() : "");
-        return owners.directory().hasSeveralEstates()
-                && answer.owner().estate() == null
-                && owners.directory().estates().stream().anyMatch(each -> words.contains(each.name()))
-                && !(estate != null && mentions(answer.text() + answer.source(), estate));
+    /**
+     * Returns whether a shared answer is about other estates only, as a row of a company's table may be. A common one may name an
+     * estate as the address of something, so it counts only if it is about a price, or if its source is not for the named estate.
+     */
+    boolean isForOthers(FoundAnswer answer, String question, @Nullable Place estate) {
+        if (!owners.directory().hasSeveralEstates() || answer.owner().estate() != null) {
+            return false;
+        }
+        boolean byText = !answer.owner().isEverybody() || QuestionForms.PRICE.occurIn(question);
+        String words = (byText ? answer.text() : "") + "\n" + (named ? answer.source() : "");
+        return owners.directory().estates().stream().anyMatch(each -> words.contains(each.name()))
+                && !(estate != null && mentions(answer.text() + "\n" + answer.source(), estate));
     }
 
-    static boolean mentions(String text, Place estate) {
-        return text.contains(estate.name()) || estate.aliases().stream().anyMatch(text::contains);
+    /** 金水湾二期 is not 金水湾, if the directory has both. */
+    boolean mentions(String text, Place estate) {
+        String rest = owners.directory().estates().stream()
+                .filter(other -> !other.equals(estate) && !estate.name().contains(other.name()))
+                .map(Place::name)
+                .reduce(text, (left, name) -> left.replace(name, "\n"));
+        return rest.contains(estate.name()) || estate.aliases().stream().anyMatch(rest::contains);
     }
 
     /** Returns what a function gives for every candidate; empty if they do not agree. */

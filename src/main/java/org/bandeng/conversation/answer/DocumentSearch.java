@@ -1,5 +1,6 @@
 package org.bandeng.conversation.answer;
 
+import org.bandeng.nlu.passage.Passage;
 import java.util.Map;
 import org.bandeng.community.Owner;
 import org.bandeng.community.Place;
@@ -28,7 +29,14 @@ record DocumentSearch(DocumentSource documents, Owner owner, MessageContext cont
         }
         return underNameOfEstate(question)
                 .switchIfEmpty(Mono.defer(() ->
-                        documents.answer(bare, owner, vectorizer(), clearance).map(this::labelled)));
+                        documents.answer(bare, owner, vectorizer(), clearance.map(cleared -> cleared.withReadable(passage -> mayBeRead(passage, bare)))).map(this::labelled)));
+    }
+
+    /** A model's wording would hide that a passage is about another estate, so it never gets one. */
+    private boolean mayBeRead(Passage passage, Enquiry enquiry) {
+        FoundAnswer quoted = new FoundAnswer(passage.quotation(), passage.source(), false, owner);
+        AskedEstates estates = context.estates();
+        return estates.each(estate -> estates.isForOthers(quoted, enquiry.text(), estate)).noneMatch(Boolean::booleanValue);
     }
 
     /** A document for several estates may have a row or a section for each. */
@@ -37,7 +45,7 @@ record DocumentSearch(DocumentSource documents, Owner owner, MessageContext cont
         return estate == null || owner.estate() != null || !context.directory().hasSeveralEstates()
                 ? Mono.empty()
                 : quotation(question.naming(estate.name()))
-                        .filter(found -> AskedEstates.mentions(found.text() + found.source(), estate));
+                        .filter(found -> context.estates().mentions(found.text() + found.source(), estate));
     }
 
     /** Returns a sure passage, without a language model. */

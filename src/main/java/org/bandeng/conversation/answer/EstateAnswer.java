@@ -139,8 +139,14 @@ final class EstateAnswer {
     /** Returns the answers that the office has written for this very question. They come before their owner's documents. */
     private Stream<FoundAnswer> written() {
         return Stream.concat(
-                entry.filter(Faq.Entry::own).flatMap(_ -> wholeEntry()).stream(),
+                ownEntry().stream(),
                 details().filter(_ -> followUp().isEmpty() && facts.hasEntered(enquiry.words(), around())).stream());
+    }
+
+    private Optional<FoundAnswer> ownEntry() {
+        return entry.filter(Faq.Entry::own)
+                .flatMap(_ -> entryAsAnswer())
+                .map(answer -> given.unlessRepeated(question.asked().text(), answer));
     }
 
     /** Returns the owners whose documents would come before any such answer. */
@@ -228,13 +234,12 @@ final class EstateAnswer {
                 .map(told -> new Faq.Entry(List.of(enquiry.earlier()), told.text(), told.source()));
         return fact.isPresent()
                 ? fact.flatMap(this::partOf)
-                : wholeEntry().or(() -> earlierEntry.or(() -> entry).flatMap(this::partOf));
+                : entryAsAnswer().filter(this::isNew).or(() -> earlierEntry.or(() -> entry).flatMap(this::partOf));
     }
 
-    private Optional<FoundAnswer> wholeEntry() {
+    private Optional<FoundAnswer> entryAsAnswer() {
         return owned.filter(_ -> !entry.equals(earlierEntry))
-                .map(found -> new FoundAnswer(found.entry.answer(), found.entry.source(), false, found.owner))
-                .filter(this::isNew);
+                .map(found -> new FoundAnswer(found.entry.answer(), found.entry.source(), false, found.owner));
     }
 
     /** A sentence keeps its conditions, so a clause is taken only if the resident has had its sentence. */

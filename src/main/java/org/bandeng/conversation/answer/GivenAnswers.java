@@ -1,5 +1,6 @@
 package org.bandeng.conversation.answer;
 
+import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,6 +33,17 @@ public record GivenAnswers(List<Integer> hashes, Instant at) {
     /** A resident who sends the very same question again has probably missed the answer, and gets it again. */
     boolean allow(String question, FoundAnswer answer) {
         return !hashes.contains(answer.text().hashCode()) || hashes.contains((question + answer.text()).hashCode());
+    }
+
+    /**
+     * Returns null for a common answer that was just given. A nearer owner's becomes a rejected one, because a further owner's answer
+     * would contradict it.
+     */
+    @Nullable FoundAnswer unlessRepeated(String question, FoundAnswer answer) {
+        if (answer.isRejected() || allow(question, answer)) {
+            return answer;
+        }
+        return answer.owner().isEverybody() ? null : FoundAnswer.REJECTED.withOwner(answer.owner());
     }
 
     public GivenAnswers with(String question, FoundAnswer answer, Instant now) {

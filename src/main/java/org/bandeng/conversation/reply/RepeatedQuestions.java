@@ -58,7 +58,7 @@ public final class RepeatedQuestions {
                 && after.confirmation() == null
                 && top.offered().isEmpty()
                 && DialogEngine.pendingQuestion(release.scripts(), after.dialogState())
-                        .filter(asked -> asked.kind() instanceof PlaceSlot)
+                        .filter(asked -> asked.kind() instanceof PlaceSlot slot && !slot.estateOnly())
                         .isPresent()
                 && !top.answers().containsKey("alarm")
                 && !top.answers().containsKey("ticket.number")

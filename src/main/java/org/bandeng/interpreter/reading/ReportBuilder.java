@@ -236,7 +236,7 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
             return own.map(script -> start(script, words));
         }
         Optional<Script> faq = situation.scripts().faq();
-        if (faq.isPresent() && faq.equals(situation.askingScript())) {
+        if (situation.awaitsQuestion()) {
             return Optional.of(new DialogCommand.Answer(words));
         }
         return Optional.of(faq.map(script -> question(script, question)).orElseGet(() -> report(words)));

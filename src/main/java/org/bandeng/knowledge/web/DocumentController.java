@@ -75,7 +75,7 @@ class DocumentController {
     Mono<String> list(
             @RequestParam(defaultValue = "") String question,
             @RequestParam(defaultValue = "") String owner,
-            @ModelAttribute(binding = false) OwnerChoices choices,
+            OwnerChoices choices,
             Model model) {
         DocumentOwners owners = owners(choices);
         Owner tried = choices.find(owner).or(() -> owners.forTitle("")).orElse(Owner.EVERYBODY);
@@ -95,7 +95,7 @@ class DocumentController {
     @GetMapping("/owner")
     @ResponseBody
     String ownerFor(
-            @RequestParam(defaultValue = "") String title, @ModelAttribute(binding = false) OwnerChoices choices) {
+            @RequestParam(defaultValue = "") String title, OwnerChoices choices) {
         return owners(choices)
                 .forTitle(Excerpt.start(title, LONGEST_TITLE))
                 .map(Owner::code)
@@ -107,7 +107,7 @@ class DocumentController {
     Mono<String> page(
             @PathVariable long id,
             @RequestParam(defaultValue = "") String question,
-            @ModelAttribute(binding = false) OwnerChoices choices,
+            OwnerChoices choices,
             Model model) {
         return documents
                 .find(id)
@@ -135,7 +135,7 @@ class DocumentController {
 
     @PostMapping({"", "/file"})
     Mono<String> add(
-            Form form, @ModelAttribute(binding = false) OwnerChoices choices, ServerWebExchange exchange, Model model) {
+            Form form, OwnerChoices choices, ServerWebExchange exchange, Model model) {
         return choices.allowed().isEmpty() ? forbidden(exchange) : store(null, form, choices, exchange, model);
     }
 
@@ -143,7 +143,7 @@ class DocumentController {
     Mono<String> replace(
             @PathVariable long id,
             Form form,
-            @ModelAttribute(binding = false) OwnerChoices choices,
+            OwnerChoices choices,
             ServerWebExchange exchange,
             Model model) {
         return editable(id, choices, exchange)
@@ -189,7 +189,7 @@ class DocumentController {
     Mono<String> changeOwner(
             @PathVariable long id,
             Form form,
-            @ModelAttribute(binding = false) OwnerChoices choices,
+            OwnerChoices choices,
             ServerWebExchange exchange) {
         Owner owner = choices.require(form.value("owner"));
         return editable(id, choices, exchange)
@@ -201,7 +201,7 @@ class DocumentController {
 
     @PostMapping(ONE + "/delete")
     Mono<String> delete(
-            @PathVariable long id, @ModelAttribute(binding = false) OwnerChoices choices, ServerWebExchange exchange) {
+            @PathVariable long id, OwnerChoices choices, ServerWebExchange exchange) {
         return editable(id, choices, exchange)
                 .flatMap(_ -> documents.delete(id))
                 .doOnNext(title -> AuditLog.setDetail(exchange, title))

@@ -46,7 +46,7 @@ class LocalFactsController {
     @GetMapping
     String page(
             @RequestParam(defaultValue = "") String owner,
-            @ModelAttribute(binding = false) OwnerChoices choices,
+            OwnerChoices choices,
             @AuthenticationPrincipal StaffUser user,
             Model model) {
         if (user.isAdmin() && (owner.isEmpty() || owner.equals(Owner.EVERYBODY.code()))) {
@@ -61,7 +61,7 @@ class LocalFactsController {
     /** Saves all fields or none. A refused form comes back as it was typed. */
     @PostMapping
     Mono<String> save(
-            Form form, @ModelAttribute(binding = false) OwnerChoices choices, ServerWebExchange exchange, Model model) {
+            Form form, OwnerChoices choices, ServerWebExchange exchange, Model model) {
         Owners owners = choices.owners();
         Owner owner = choices.withoutEverybody().require(form.value("owner"));
         List<FactField> fields = fields(

@@ -43,7 +43,7 @@ class FaqEntryController {
             @PathVariable long id,
             @PathVariable long message,
             Form form,
-            @ModelAttribute(binding = false) OwnerChoices choices,
+            OwnerChoices choices,
             Model model) {
         return take(answered.byMessage(new ResidentId(id), message, form.user()), form, choices, model);
     }
@@ -52,13 +52,13 @@ class FaqEntryController {
     Mono<String> fromTicket(
             @PathVariable String number,
             Form form,
-            @ModelAttribute(binding = false) OwnerChoices choices,
+            OwnerChoices choices,
             Model model) {
         return take(answered.byTicket(number), form, choices, model);
     }
 
     @PostMapping("/inbox/faq/entry")
-    Mono<String> reviewed(Form form, @ModelAttribute(binding = false) OwnerChoices choices, Model model) {
+    Mono<String> reviewed(Form form, OwnerChoices choices, Model model) {
         return save(new Answered(form.text("questions", LONGEST), form.text("answer", LONGEST)), form, choices, model);
     }
 

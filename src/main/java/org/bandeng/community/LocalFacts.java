@@ -1,8 +1,8 @@
 package org.bandeng.community;
 
-import org.bandeng.community.settings.OfficeFacts;
 import java.util.List;
 import org.bandeng.community.settings.Fact;
+import org.bandeng.community.settings.OfficeFacts;
 import org.bandeng.community.settings.OfficeSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,9 @@ public record LocalFacts(
     public Owner ownerOf(Fact fact) {
         OfficeFacts common = office.facts();
         // With one estate there is only the page of common facts, so what it shows must hold.
-        if (!owners.directory().hasSeveralEstates() && !common.isExample(fact) && !common.get(fact).isEmpty()) {
+        if (!owners.directory().hasSeveralEstates()
+                && !common.isExample(fact)
+                && !common.get(fact).isEmpty()) {
             return Owner.EVERYBODY;
         }
 

@@ -253,7 +253,15 @@ public final class RoleAssignments {
     /** Somebody without a role works their employer's hours, or else the office's. */
     public boolean isOnDuty(StaffId staff, BusinessCalendar office, LocalDateTime now) {
         return of(staff).isEmpty()
-                ? organisations().calendarOf(organisations().employerOf(staff).map(Organisation::id).orElse(null), office).isOpen(now) && !leaves.isAway(staff, now.toLocalDate())
+                ? organisations()
+                                .calendarOf(
+                                        organisations()
+                                                .employerOf(staff)
+                                                .map(Organisation::id)
+                                                .orElse(null),
+                                        office)
+                                .isOpen(now)
+                        && !leaves.isAway(staff, now.toLocalDate())
                 : of(staff).stream().anyMatch(role -> isOnDuty(role, office, now));
     }
 

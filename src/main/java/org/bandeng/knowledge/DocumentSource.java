@@ -1,11 +1,11 @@
 package org.bandeng.knowledge;
 
+import java.util.Set;
 import java.util.function.Predicate;
 import lombok.With;
-import org.bandeng.nlu.passage.Passage;
-import java.util.Set;
 import org.bandeng.community.Owner;
 import org.bandeng.nlu.TextVectorizer;
+import org.bandeng.nlu.passage.Passage;
 import reactor.core.publisher.Mono;
 
 /** The office's documents, as the conversation needs them. */

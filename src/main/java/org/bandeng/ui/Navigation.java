@@ -28,7 +28,8 @@ public record Navigation(String page) {
 
     private static final Set<String> FOR_EVERYBODY = Set.of("account", "leave");
 
-    private static final Set<String> FOR_DISPATCHERS = Set.of("faq", "corrections", "outages", "announcements", "staff");
+    private static final Set<String> FOR_DISPATCHERS =
+            Set.of("faq", "corrections", "outages", "announcements", "staff");
 
     private static final Map<String, List<String>> MANUAL = Map.ofEntries(
             Map.entry("opening", List.of("setup", "wechat", "qr", "settings")),

@@ -47,7 +47,9 @@ class OwnerChoicesAdvice implements WebFluxConfigurer, HandlerMethodArgumentReso
 
     @Override
     public Mono<Object> resolveArgument(MethodParameter parameter, BindingContext context, ServerWebExchange exchange) {
-        return choices().doOnNext(choices -> context.getModel().addAttribute(NAME, choices)).cast(Object.class);
+        return choices()
+                .doOnNext(choices -> context.getModel().addAttribute(NAME, choices))
+                .cast(Object.class);
     }
 
     @ModelAttribute

@@ -1,6 +1,5 @@
 package org.bandeng.conversation.answer;
 
-import org.bandeng.nlu.passage.Passage;
 import java.util.Map;
 import org.bandeng.community.Owner;
 import org.bandeng.community.Place;
@@ -10,6 +9,7 @@ import org.bandeng.knowledge.DocumentSource.Clearance;
 import org.bandeng.knowledge.Enquiry;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.TextVectorizer;
+import org.bandeng.nlu.passage.Passage;
 import reactor.core.publisher.Mono;
 
 /** Searches one owner's documents for the estates that a message may be about. */
@@ -28,15 +28,21 @@ record DocumentSearch(DocumentSource documents, Owner owner, MessageContext cont
                             .map(_ -> FoundAnswer.REJECTED.withOwner(owner)));
         }
         return underNameOfEstate(question)
-                .switchIfEmpty(Mono.defer(() ->
-                        documents.answer(bare, owner, vectorizer(), clearance.map(cleared -> cleared.withReadable(passage -> mayBeRead(passage, bare)))).map(this::labelled)));
+                .switchIfEmpty(Mono.defer(() -> documents
+                        .answer(
+                                bare,
+                                owner,
+                                vectorizer(),
+                                clearance.map(cleared -> cleared.withReadable(passage -> mayBeRead(passage, bare))))
+                        .map(this::labelled)));
     }
 
     /** A model's wording would hide that a passage is about another estate, so it never gets one. */
     private boolean mayBeRead(Passage passage, Enquiry enquiry) {
         FoundAnswer quoted = new FoundAnswer(passage.quotation(), passage.source(), false, owner);
         AskedEstates estates = context.estates();
-        return estates.each(estate -> estates.isForOthers(quoted, enquiry.text(), estate)).noneMatch(Boolean::booleanValue);
+        return estates.each(estate -> estates.isForOthers(quoted, enquiry.text(), estate))
+                .noneMatch(Boolean::booleanValue);
     }
 
     /** A document for several estates may have a row or a section for each. */

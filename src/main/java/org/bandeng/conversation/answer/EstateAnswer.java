@@ -234,7 +234,9 @@ final class EstateAnswer {
                 .map(told -> new Faq.Entry(List.of(enquiry.earlier()), told.text(), told.source()));
         return fact.isPresent()
                 ? fact.flatMap(this::partOf)
-                : entryAsAnswer().filter(this::isNew).or(() -> earlierEntry.or(() -> entry).flatMap(this::partOf));
+                : entryAsAnswer()
+                        .filter(this::isNew)
+                        .or(() -> earlierEntry.or(() -> entry).flatMap(this::partOf));
     }
 
     private Optional<FoundAnswer> entryAsAnswer() {

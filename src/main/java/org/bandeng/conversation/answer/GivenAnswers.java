@@ -1,11 +1,11 @@
 package org.bandeng.conversation.answer;
 
-import org.jspecify.annotations.Nullable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.knowledge.FoundAnswer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answers that a resident has just got, so that none is given twice.

@@ -45,7 +45,9 @@ class DocumentAnswers implements DocumentSource {
                         .flatMap(Mono::justOrEmpty)
                         // A model cannot know either which document is in force.
                         .filter(cleared -> !search(index, enquiry).disputed())
-                        .flatMap(cleared -> Mono.just(related(index, enquiry, vectorizer).stream().filter(cleared.readable()).toList())
+                        .flatMap(cleared -> Mono.just(related(index, enquiry, vectorizer).stream()
+                                        .filter(cleared.readable())
+                                        .toList())
                                 .filter(passages -> !passages.isEmpty())
                                 .flatMap(passages ->
                                         model.ask(enquiry, passages, documents.today(), cleared.senderName())))

@@ -30,7 +30,6 @@ import org.springframework.http.codec.multipart.FilePart;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -94,8 +93,7 @@ class DocumentController {
     /** Returns the code of the owner that an upload with this title would get, so that the form can show it; empty if it is in doubt. */
     @GetMapping("/owner")
     @ResponseBody
-    String ownerFor(
-            @RequestParam(defaultValue = "") String title, OwnerChoices choices) {
+    String ownerFor(@RequestParam(defaultValue = "") String title, OwnerChoices choices) {
         return owners(choices)
                 .forTitle(Excerpt.start(title, LONGEST_TITLE))
                 .map(Owner::code)
@@ -134,18 +132,13 @@ class DocumentController {
     }
 
     @PostMapping({"", "/file"})
-    Mono<String> add(
-            Form form, OwnerChoices choices, ServerWebExchange exchange, Model model) {
+    Mono<String> add(Form form, OwnerChoices choices, ServerWebExchange exchange, Model model) {
         return choices.allowed().isEmpty() ? forbidden(exchange) : store(null, form, choices, exchange, model);
     }
 
     @PostMapping({ONE, ONE + "/file"})
     Mono<String> replace(
-            @PathVariable long id,
-            Form form,
-            OwnerChoices choices,
-            ServerWebExchange exchange,
-            Model model) {
+            @PathVariable long id, Form form, OwnerChoices choices, ServerWebExchange exchange, Model model) {
         return editable(id, choices, exchange)
                 .switchIfEmpty(notFound())
                 .flatMap(old -> store(old, form, choices, exchange, model));
@@ -186,11 +179,7 @@ class DocumentController {
 
     /** Gives a document to another owner, and leaves its text as it is. */
     @PostMapping(ONE + "/owner")
-    Mono<String> changeOwner(
-            @PathVariable long id,
-            Form form,
-            OwnerChoices choices,
-            ServerWebExchange exchange) {
+    Mono<String> changeOwner(@PathVariable long id, Form form, OwnerChoices choices, ServerWebExchange exchange) {
         Owner owner = choices.require(form.value("owner"));
         return editable(id, choices, exchange)
                 .switchIfEmpty(notFound())
@@ -200,8 +189,7 @@ class DocumentController {
     }
 
     @PostMapping(ONE + "/delete")
-    Mono<String> delete(
-            @PathVariable long id, OwnerChoices choices, ServerWebExchange exchange) {
+    Mono<String> delete(@PathVariable long id, OwnerChoices choices, ServerWebExchange exchange) {
         return editable(id, choices, exchange)
                 .flatMap(_ -> documents.delete(id))
                 .doOnNext(title -> AuditLog.setDetail(exchange, title))

@@ -25,7 +25,6 @@ import org.springframework.stereotype.Controller;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -60,8 +59,7 @@ class LocalFactsController {
 
     /** Saves all fields or none. A refused form comes back as it was typed. */
     @PostMapping
-    Mono<String> save(
-            Form form, OwnerChoices choices, ServerWebExchange exchange, Model model) {
+    Mono<String> save(Form form, OwnerChoices choices, ServerWebExchange exchange, Model model) {
         Owners owners = choices.owners();
         Owner owner = choices.withoutEverybody().require(form.value("owner"));
         List<FactField> fields = fields(

@@ -41,7 +41,11 @@ record CalendarChange(BusinessCalendar before, BusinessCalendar after, long last
         Assignment old = ticket.assignment();
         Instant due = old.dueAt();
         Instant resolveBy = old.limitAt();
-        if (before.equals(after) || ticket.countsElapsedTime() || !ticket.status().isOpen() || due == null || resolveBy == null) {
+        if (before.equals(after)
+                || ticket.countsElapsedTime()
+                || !ticket.status().isOpen()
+                || due == null
+                || resolveBy == null) {
             return old;
         }
         OnHold hold = ticket.waiting();

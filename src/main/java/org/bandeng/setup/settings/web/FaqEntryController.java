@@ -19,7 +19,6 @@ import org.bandeng.yaml.ProblemsException;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
-import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.server.ResponseStatusException;
@@ -40,20 +39,12 @@ class FaqEntryController {
 
     @PostMapping("/inbox/residents/{id}/messages/{message}/faq")
     Mono<String> fromMessage(
-            @PathVariable long id,
-            @PathVariable long message,
-            Form form,
-            OwnerChoices choices,
-            Model model) {
+            @PathVariable long id, @PathVariable long message, Form form, OwnerChoices choices, Model model) {
         return take(answered.byMessage(new ResidentId(id), message, form.user()), form, choices, model);
     }
 
     @PostMapping("/inbox/tickets/{number}/faq")
-    Mono<String> fromTicket(
-            @PathVariable String number,
-            Form form,
-            OwnerChoices choices,
-            Model model) {
+    Mono<String> fromTicket(@PathVariable String number, Form form, OwnerChoices choices, Model model) {
         return take(answered.byTicket(number), form, choices, model);
     }
 

@@ -72,6 +72,17 @@ class SlipsIT extends CompanyStories {
     }
 
     @Test
+    void nobodyGainsASeatInAMediationByASlip() throws Exception {
+        String printed = codeOf("罗大姐", print(community, "石油北苑"));
+        String topic = sends("/inbox/topics", "/closed", "title=空调滴水", "parties=楼上\n楼下");
+        sends(topic, "/colleagues", "colleague=" + staffId("罗大姐"));
+
+        assertThat(post(community, STAFF + "/" + staffId("罗大姐") + "/invitation"))
+                .isEqualTo(404);
+        assertThat(TestResident.of(program).says("绑定 " + printed)).doesNotContain("欢迎您");
+    }
+
+    @Test
     void aReprintKeepsCodesUntilOneIsUsed() throws Exception {
         String first = codeOf("罗大姐", print(community, "石油北苑"));
         String second = codeOf("罗大姐", print(community, "石油北苑"));

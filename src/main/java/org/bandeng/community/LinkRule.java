@@ -10,16 +10,27 @@ import org.bandeng.community.StaffMember.Role;
  *
  * @param scopes those of the accounts; one that is missing is not restricted
  * @param unfollowed the staff whose WeChat no longer follows the account
+ * @param confidants the staff who read a confidential matter that the issuer does not
  */
-public record LinkRule(StaffMember issuer, WorkAreas areas, Map<StaffId, Scope> scopes, Set<StaffId> unfollowed) {
+public record LinkRule(
+        StaffMember issuer,
+        WorkAreas areas,
+        Map<StaffId, Scope> scopes,
+        Set<StaffId> unfollowed,
+        Set<StaffId> confidants) {
 
-    /** Only an administrator can move a working link to another WeChat. */
+    /**
+     * Only an administrator can move a working link, also one in 企业微信. A firm's dispatcher invites nobody, because the community may
+     * give that firm's people jobs which the firm must not read.
+     */
     public boolean mayInvite(StaffMember colleague) {
         return issuer.role() == Role.ADMIN
                 || (issuer.role() == Role.DISPATCHER
                         && colleague.role() != Role.ADMIN
                         && isUnlinked(colleague)
-                        && hasSameFirm(colleague)
+                        && colleague.weCom() == null
+                        && area().firm() == null
+                        && !confidants.contains(colleague.id())
                         && staysInArea(colleague));
     }
 

@@ -1,5 +1,6 @@
 package org.bandeng.community;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -7,6 +8,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.DirectoryCache.Part;
 import org.bandeng.data.Sql;
 import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /**
@@ -23,6 +25,7 @@ public class StaffLinks {
     private final ScopeRepository scopes;
     private final AreaRoleRepository areaRoles;
     private final PlaceRepository places;
+    private final List<ConfidentialMatters> confidential;
 
     /** Returns the rule that says whom a colleague may invite now; empty if the colleague has left. */
     public Mono<LinkRule> ruleFor(StaffId issuer) {
@@ -32,7 +35,17 @@ public class StaffLinks {
                 .next()
                 .flatMap(member -> workAreas()
                         .flatMap(areas -> scopesOfAccounts()
-                                .flatMap(known -> unfollowed().map(gone -> new LinkRule(member, areas, known, gone)))));
+                                .flatMap(known -> unfollowed()
+                                        .zipWhen(
+                                                _ -> confidants(issuer),
+                                                (gone, trusted) ->
+                                                        new LinkRule(member, areas, known, gone, trusted)))));
+    }
+
+    private Mono<Set<StaffId>> confidants(StaffId issuer) {
+        return Flux.fromIterable(confidential)
+                .concatMap(matters -> matters.knownToOthersThan(issuer))
+                .collect(Collectors.toSet());
     }
 
     public Mono<WorkAreas> workAreas() {

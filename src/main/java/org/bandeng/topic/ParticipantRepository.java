@@ -4,8 +4,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.ConfidentialMatters;
 import org.bandeng.community.ParticipationSource;
 import org.bandeng.community.ResidentId;
+import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.PersonalDataStore;
@@ -18,7 +20,7 @@ import reactor.core.publisher.Mono;
 /** Stores who takes part in topics. */
 @Repository
 @RequiredArgsConstructor
-public class ParticipantRepository implements PersonalDataStore, ParticipationSource {
+public class ParticipantRepository implements PersonalDataStore, ParticipationSource, ConfidentialMatters {
 
     private final Sql sql;
     private final StaffRepository staff;
@@ -77,6 +79,14 @@ public class ParticipantRepository implements PersonalDataStore, ParticipationSo
                 .flatMap(asColleague -> sql.queryFirst(Boolean.class, """
                 select exists (select 1 from topic_participant p join topic t on t.id = p.topic_id
                     where (p.resident_id = $1 or p.id = any($2::bigint[])) and t.closed and t.status = any($3))""", resident, asColleague, List.of(statuses)));
+    }
+
+    @Override
+    public Flux<StaffId> knownToOthersThan(StaffId colleague) {
+        return sql.query(StaffId.class, """
+                select distinct p.staff_id from topic_participant p join topic t on t.id = p.topic_id
+                where t.closed and p.staff_id is not null and t.convenor_id is distinct from $1
+                    and not exists (select from topic_participant own where own.topic_id = t.id and own.staff_id = $1)""", colleague);
     }
 
     /** Adds a resident, or a guest by name, unless they have that role already. */

@@ -53,13 +53,13 @@ class LinkRuleTest {
 
     @ParameterizedTest
     @CsvSource({"2, true", "9, false"})
-    void aCompanyInvitesOnlyItsOwnPeople(long employee, boolean allowed) {
+    void aCompanyListsItsOwnPeopleAndInvitesNobody(long employee, boolean listed) {
         StaffMember colleague = new StaffMember(COLLEAGUE, "", "朱电工", Role.STEWARD, null);
         Scope.Firm firm = new Scope.Firm(new OrganisationId(1), Set.of(), Set.of(ISSUER, new StaffId(employee)));
         LinkRule rule = rule(Role.DISPATCHER, Map.of(ISSUER, scope("1").employedBy(firm)), colleague, "1", Set.of());
 
-        assertThat(rule.mayInvite(colleague)).isEqualTo(allowed);
-        assertThat(rule.lists(colleague)).isEqualTo(allowed);
+        assertThat(rule.mayInvite(colleague)).isFalse();
+        assertThat(rule.lists(colleague)).isEqualTo(listed);
     }
 
     private static LinkRule rule(
@@ -71,7 +71,8 @@ class LinkRuleTest {
                 new StaffMember(ISSUER, "feng", "冯书记", role, null),
                 new WorkAreas(new RoleAssignments(roles), TOWN),
                 scopes,
-                unfollowed);
+                unfollowed,
+                Set.of());
     }
 
     private static Scope scope(String area) {

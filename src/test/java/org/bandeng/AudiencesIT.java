@@ -10,6 +10,7 @@ import org.bandeng.directory.editor.PlaceEditor;
 import org.bandeng.support.Clerk;
 import org.bandeng.support.Tags;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.Ticket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,22 @@ class AudiencesIT extends CompanyStories {
         sends(shared, "", "title=一起修围墙");
         assertThat(page(shared).select(edit + " .picker-chips label").eachText())
                 .containsExactly("金水湾", "家属院");
+    }
+
+    @Test
+    void aCommunitySeesTheActionItemsOfItsTopic() throws Exception {
+        String topic = send(community, TOPICS, COMMUNITY, "title=装路灯").replaceFirst("[?#].*", "");
+        community.fillIn(
+                shown(community, topic),
+                topic + "/decision",
+                "actionItem0=装六盏太阳能灯",
+                "assignee0=" + staffId("朱电工"),
+                "due0=" + today().plusDays(20));
+
+        Ticket item = ticket(TestResident.numberIn(hears(electricianZhu, "装六盏太阳能灯")));
+        assertThat(item.placeText()).isEqualTo("石油社区");
+        assertThat(item.place()).isNotNull();
+        assertThat(shown(community, path(item)).text()).contains("装六盏太阳能灯");
     }
 
     @Test

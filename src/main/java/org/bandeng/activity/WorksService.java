@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongFunction;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.Area;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -103,7 +104,7 @@ public class WorksService implements TicketListener, JobHandler {
                 works.title(),
                 notifications.text(Notice.of("works-inspection-title")),
                 notifications.text(notices.notice(INSPECTION, works)),
-                works.placeId(),
+                Area.of(works.placeId()),
                 organizer,
                 today.plusDays(6));
         return scheduler

@@ -7,16 +7,18 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.Area;
+import org.bandeng.community.OrganisationRepository;
 import org.bandeng.community.PhoneContacts;
-import org.bandeng.community.PlaceId;
+import org.bandeng.community.PlaceNames;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.data.ValidationException;
 import org.bandeng.ticket.staff.MentionException;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -32,6 +34,7 @@ public class PlannedTicketService {
     private final TicketRepository tickets;
     private final PhoneContacts contacts;
     private final PlaceRepository places;
+    private final OrganisationRepository organisations;
     private final Clock clock;
 
     /**
@@ -39,15 +42,9 @@ public class PlannedTicketService {
      *
      * @param origin where it was decided, such as a forum; shown as the reporter
      * @param title shown in place of the category
-     * @param place null for the whole community
+     * @param area the ticket has its name. It lies in the first of several estates, so that their community sees it
      */
-    public record Plan(
-            String origin,
-            String title,
-            String summary,
-            @Nullable PlaceId place,
-            StaffId assignee,
-            LocalDate dueOn) {}
+    public record Plan(String origin, String title, String summary, Area area, StaffId assignee, LocalDate dueOn) {}
     /**
      * Opens a ticket and notifies its assignee. The ticket is not escalated before the evening of its due date, even if it is
      * reassigned.
@@ -57,15 +54,19 @@ public class PlannedTicketService {
                 plan.dueOn.atTime(END_OF_WORK).atZone(clock.getZone()).toInstant(),
                 service.now().plus(Duration.ofHours(4))));
         return places.directory()
-                .flatMap(directory -> contacts.addOffice(plan.origin)
+                .zipWhen(_ -> organisations.current(), PlaceNames::new)
+                .flatMap(names -> contacts.addOffice(plan.origin)
                         .map(office -> new NewTicket(
                                 office,
                                 "other",
                                 plan.title,
                                 plan.summary,
                                 "",
-                                plan.place,
-                                directory.nameOf(plan.place),
+                                Optional.ofNullable(plan.area.enclosingPlace(names.directory()))
+                                        .orElse(plan.area.first()),
+                                plan.area.places().size() > 1
+                                        ? names.of(plan.area)
+                                        : names.directory().nameOf(plan.area.first()),
                                 false)))
                 .flatMap(ticket -> service.openPlanned(ticket, actor, plan.assignee, due));
     }

@@ -9,7 +9,6 @@ import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
@@ -140,11 +139,14 @@ public class MeetingService implements JobHandler {
                 }));
     }
 
+    /** Returns those who work at every place of an area, the nearest first. */
     private static Stream<StaffMember> covering(Area area, RoleAssignments assignments, PlaceDirectory directory) {
-        Place around = Optional.ofNullable(area.enclosingPlace(directory))
-                .flatMap(directory::place)
-                .orElse(null);
-        return assignments.staffCovering(around, directory).stream();
+        List<List<StaffMember>> atEach = area.placesIn(directory).stream()
+                .map(place -> assignments.staffCovering(place, directory))
+                .toList();
+        return atEach.isEmpty()
+                ? assignments.staffCovering(null, directory).stream()
+                : atEach.getFirst().stream().filter(member -> atEach.stream().allMatch(each -> each.contains(member)));
     }
 
     /** Makes a ticket of a line of the minutes; empty if it has one. The rules dispatch it like any report. */

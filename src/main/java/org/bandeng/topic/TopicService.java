@@ -242,16 +242,16 @@ public class TopicService implements JobHandler {
                 : notices.notice("topic-action-item-followed-summary", topic).with("note", actionItem.owner());
         String summary = notifications.text(
                 wording.with("text", actionItem.content()).with("due", ChineseDates.format(actionItem.dueOn())));
-        return places.directory()
-                .flatMap(directory -> plannedTickets.open(
+        return plannedTickets
+                .open(
                         new PlannedTicketService.Plan(
                                 notices.forums().nameOf(topic.forum()),
                                 notifications.text(Notice.of("topic-action-item-title")),
                                 summary,
-                                topic.area().enclosingPlace(directory),
+                                topic.area(),
                                 actionItem.assignee().id(),
                                 actionItem.dueOn()),
-                        actor))
+                        actor)
                 .flatMap(ticket -> topics.addActionItem(topic.id(), actionItem, ticket.number()));
     }
     /** Strikes an action item for a public reason, and withdraws its ticket. */

@@ -40,7 +40,7 @@ public class HouseholdService {
     public Mono<Households> browse(Scope scope) {
         return cache.current()
                 .zipWhen(
-                        _ -> flats.claimsWithin(scope).collectList(),
+                        _ -> flats.claimsWithin(scope).collectList().publishOn(Schedulers.boundedElastic()),
                         (all, claims) -> new Households(all, scope, claims, contacts::hash));
     }
 

@@ -29,25 +29,25 @@ class RegisterCache {
     private final Sql sql;
     private final FlatRepository flats;
     private final OccupantRepository occupants;
-    private final Cache<String, Households> byVersion = Caffeine.newBuilder()
+    private final Cache<String, Mono<Households>> byVersion = Caffeine.newBuilder()
             .expireAfterAccess(MAX_IDLE)
             .scheduler(Scheduler.systemScheduler())
             .build();
 
     /** Returns all households, without the residents who say that they live there. */
     Mono<Households> current() {
-        return sql.queryFirst(String.class, VERSION)
-                .flatMap(version -> Mono.justOrEmpty(byVersion.getIfPresent(version))
-                        .switchIfEmpty(Mono.defer(() -> load(version))));
+        return sql.queryFirst(String.class, VERSION).flatMap(version -> {
+            // Readers share one load, and only one version is kept, because the heap has no room for several.
+            byVersion.asMap().keySet().removeIf(other -> !other.equals(version));
+            return byVersion.get(version, _ -> load().cacheInvalidateIf(_ -> false));
+        });
     }
 
-    private Mono<Households> load(String version) {
-        byVersion.invalidateAll();
+    private Mono<Households> load() {
         return flats.within(Scope.EVERYWHERE)
                 .collectList()
                 .zipWhen(
                         _ -> occupants.within(Scope.EVERYWHERE).collectList(),
-                        (listed, entries) -> new Households(listed, entries, List.of(), text -> text))
-                .doOnNext(all -> byVersion.put(version, all));
+                        (listed, entries) -> new Households(listed, entries, List.of(), text -> text));
     }
 }

@@ -110,6 +110,7 @@ function choose(field, option) {
     activate(option);
     position();
     field.select();
+    field.setCustomValidity('');
   } else {
     setChoice(field, choices[0] ?? { value: '', text: '' });
     close();
@@ -136,10 +137,10 @@ function tick(field, { value, text, checked }) {
 function typed(field, event) {
   if (event.detail?.chosen) { return; }
   if (idOf(field)) {
-    // A name that was typed and not chosen must not be sent as "anybody".
     idOf(field).value = '';
-    field.setCustomValidity(field.value.trim() ? one('#toast').dataset.invalid : '');
   }
+  // A name that was typed and not chosen must not be sent as "anybody" or "everywhere".
+  if (!field.name) { field.setCustomValidity(field.value.trim() ? one('#toast').dataset.invalid : ''); }
   // An input method's letters are not a word yet.
   if (!event.isComposing && field === document.activeElement) { search(field, field.value.trim(), 150); }
 }
@@ -160,7 +161,7 @@ on('focusin', FIELD, field => {
 });
 on('click', FIELD, field => {
   // After a choice, the next name must replace the search and not be appended to it.
-  if (chipsOf(field) && one(':checked', chipsOf(field))) { field.select(); }
+  if (chipsOf(field) && field.validity.valid) { field.select(); }
   open(field);
 });
 on('input', FIELD, typed);
@@ -168,7 +169,12 @@ on('compositionend', FIELD, typed);
 on('focusout', FIELD, field => {
   const isOnlyMatch = owner === field && list.children.length === 1 && shownText && shownText === field.value.trim();
   if (idOf(field) && isOnlyMatch) { choose(field, list.firstChild); }
-  if (chipsOf(field)) { field.value = ''; }
+  if (chipsOf(field) && isOnlyMatch && !field.validity.valid) {
+    choicesOf(list.firstChild).forEach(choice => tick(field, { ...choice, checked: true }));
+    field.setCustomValidity('');
+    field.dispatchEvent(new CustomEvent('change', { bubbles: true, detail: { chosen: true } }));
+  }
+  if (chipsOf(field) && field.validity.valid) { field.value = ''; }
   close();
 });
 on('click', '#picker-list [role=option]', option => choose(owner, option));

@@ -106,6 +106,18 @@ class PickerIT extends CompanyStories {
         assertThat(desk.text(".picker-chips label:has([name=places]:checked)")).isEqualTo("家属院\n金水湾2号楼");
     }
 
+    @Test
+    void aPlaceThatIsTypedAndNotChosenStopsTheForm() {
+        String field = "[data-name=places] [role=combobox]";
+        desk.go(program.address() + "/inbox/announcements");
+
+        desk.type(field, "3号楼" + Keys.TAB);
+
+        assertThat(valueOf(field)).isEqualTo("3号楼");
+        assertThat(desk.script("return arguments[0].validity.valid", desk.find(field)))
+                .isEqualTo(false);
+    }
+
     private Object valueOf(String css) {
         return desk.script("return document.querySelector(arguments[0]).value", css);
     }

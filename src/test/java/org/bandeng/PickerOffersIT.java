@@ -20,6 +20,12 @@ class PickerOffersIT extends CompanyStories {
     private static final String PEOPLE = "/inbox/people?among=ACTIVE";
 
     @Test
+    void theFormerParameterStillGetsOptions() throws Exception {
+        assertThat(page("/inbox/places?place=金水湾3号楼1").select("option").eachAttr("value"))
+                .contains("金水湾3号楼1单元");
+    }
+
+    @Test
     void placesAreFoundByPartsOfTheirNames() throws Exception {
         assertThat(names(community, PLACES, "金水3栋")).containsExactly("金水湾3号楼", "金水湾3号楼1单元", "金水湾3号楼2单元");
         assertThat(names(community, PLACES, "三号楼 北苑 二单元")).containsExactly("石油北苑3号楼2单元");

@@ -19,6 +19,7 @@ import org.bandeng.inbox.picker.ColleagueService;
 import org.bandeng.inbox.picker.Colleagues;
 import org.bandeng.inbox.picker.PlaceSearch;
 import org.bandeng.publishing.PublishedDialogs;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -72,18 +73,22 @@ class PickerController {
             @RequestParam(defaultValue = "") Set<Place.Kind> kinds,
             @RequestParam(defaultValue = "false") boolean several,
             @RequestParam(defaultValue = "0") long parent,
+            @RequestParam(required = false) @Nullable String place,
+            @RequestParam(required = false) @Nullable String scope,
             Model model) {
-        String typed = Excerpt.start(text, MAX_TEXT);
+        // Earlier releases' pages send the text as place or scope, and put the answer into a datalist.
+        String former = place == null || (place.isEmpty() && scope != null) ? scope : place;
+        String typed = Excerpt.start(former == null ? text : former, MAX_TEXT);
         return Mono.zip(places.directory(), scopes.of(user.id()), organisations.current())
                 .map(known -> {
                     PlaceSearch search = new PlaceSearch(known.getT1(), known.getT2(), typed);
-                    Predicate<Place> offered = place -> (kinds.isEmpty() || kinds.contains(place.kind()))
-                            && known.getT2().contains(place.id())
-                            && (parent == 0 || new PlaceId(parent).equals(place.parent()));
+                    Predicate<Place> offered = each -> (kinds.isEmpty() || kinds.contains(each.kind()))
+                            && known.getT2().contains(each.id())
+                            && (parent == 0 || new PlaceId(parent).equals(each.parent()));
                     List<Place> found = search.places(offered);
                     model.addAttribute("shorthands", several ? search.shorthands(known.getT3()) : List.of());
                     List<Place> listed = found.isEmpty() ? read(typed, known.getT1(), offered) : found;
-                    return options("places", listed.stream(), listed.size(), model);
+                    return options(former == null ? "places" : "datalist", listed.stream(), listed.size(), model);
                 });
     }
 

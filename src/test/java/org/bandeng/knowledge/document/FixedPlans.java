@@ -4,6 +4,7 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.community.OpenId;
+import org.bandeng.community.Owner;
 import org.bandeng.community.Owners;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
@@ -27,6 +28,13 @@ import org.bandeng.support.TestResident;
 final class FixedPlans {
 
     private FixedPlans() {}
+
+    /** Stores a document for everybody, and returns its id. */
+    static long save(TestProgram program, String title, String content) {
+        return program.bean(DocumentService.class)
+                .save(Document.draft(0, title, content, null, Owner.EVERYBODY, true))
+                .block();
+    }
 
     static Plan lookUp(TestProgram program, TestResident resident, String text, Command... decisions) {
         OpenId openId = new OpenId(resident.openId());

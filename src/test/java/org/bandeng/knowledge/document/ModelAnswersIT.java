@@ -15,7 +15,6 @@ import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.community.LinkCodes;
-import org.bandeng.community.Owner;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
@@ -85,9 +84,9 @@ class ModelAnswersIT {
                         "--bandeng.llm.timeout=5s",
                         "--bandeng.llm.rest=0s"));
         noise = new ConfidentialScript(program);
-        save("居住证办理指南", "办居住证请到服务站3号窗口。");
-        save("户内维修收费表", "项目：更换水龙头；人工费：20元\n项目：疏通马桶；人工费：50元");
-        save("助餐通知", "老年食堂的送餐电话是13912345678。");
+        FixedPlans.save(program, "居住证办理指南", "办居住证请到服务站3号窗口。");
+        FixedPlans.save(program, "户内维修收费表", "项目：更换水龙头；人工费：20元\n项目：疏通马桶；人工费：50元");
+        FixedPlans.save(program, "助餐通知", "老年食堂的送餐电话是13912345678。");
     }
 
     @AfterAll
@@ -114,10 +113,10 @@ class ModelAnswersIT {
     @Test
     void getsAPriceWithItsChangeAndNoDisputedOne() {
         DocumentService documents = program.bean(DocumentService.class);
-        long id = save("租金表", "储藏室每月200元。\n自7月1日起调整为每月260元。");
+        long id = FixedPlans.save(program, "租金表", "储藏室每月200元。\n自7月1日起调整为每月260元。");
         stub(ANSWER, says("{\"answer\": \"每月260元。\", \"sources\": [1]}"));
         String amended = auntLi.says("请问储藏室怎么收费");
-        long rival = save("新租金表", "储藏室每月300元。");
+        long rival = FixedPlans.save(program, "新租金表", "储藏室每月300元。");
         String disputed = TestResident.of(program).says("请问储藏室怎么收费");
         documents.delete(id).then(documents.delete(rival)).block();
 
@@ -395,11 +394,5 @@ class ModelAnswersIT {
                         List.of(Map.of(
                                 "finish_reason", "stop", "message", Map.of("role", "assistant", "content", content)))),
                 200);
-    }
-
-    private static long save(String title, String content) {
-        return program.bean(DocumentService.class)
-                .save(org.bandeng.knowledge.document.Document.draft(0, title, content, null, Owner.EVERYBODY, true))
-                .block();
     }
 }

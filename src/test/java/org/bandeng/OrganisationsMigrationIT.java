@@ -71,6 +71,7 @@ class OrganisationsMigrationIT {
             id, organisation_at(id) from place | (1,2) (2,2) (3,3) (4,) (5,) (6,4)
             id, organisation_id, company_id, about_company from ticket | (1,2,2,f) (2,,2,f) (3,,,t) (4,2,2,f) (5,,,f) (6,,2,f)
             id, office from ticket where id in (2, 5) | (2,社区服务中心) (5,红管家)
+            ticket_id, min(organisation_id) from ticket_event where version = 2 group by 1 | (1,2) (2,) (3,) (4,2) (5,) (6,2)
             name, employer_id from staff | (韩经理,)
             """)
     void organisationsComeFromTheOfficesNames(String query, String expected) throws Exception {

@@ -147,11 +147,16 @@ record ComparisonTables(Comparison comparison, ReportWording words) {
     private List<Row> sorted(Rate rate, Comparator<Integer> order) {
         return comparison.rows().stream()
                 .sorted(Comparator.comparing((Row row) -> row.group().name().isEmpty())
-                        .thenComparing(row -> percent(rate, row) == null)
+                        .thenComparing(row -> percent(rate, row) == null && !hasOnlyBacklog(rate, row))
                         .thenComparing(row -> Objects.requireNonNullElse(percent(rate, row), 0), order)
                         .thenComparingLong(row -> -row.group().totals().count(rate.whole()))
                         .thenComparing(row -> row.group().name(), NaturalOrder::compare))
                 .toList();
+    }
+
+    /** Somebody who has finished nothing, and whose tickets were late before the period, counts as not punctual at all. */
+    private static boolean hasOnlyBacklog(Rate rate, Row row) {
+        return rate == Rate.ON_TIME && row.group().count(Figure.OVERDUE) > 0;
     }
 
     private static @Nullable Integer percent(Rate rate, Row row) {

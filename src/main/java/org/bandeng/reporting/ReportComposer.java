@@ -98,6 +98,9 @@ final class ReportComposer {
         if (!chosen.isEmpty()) {
             blocks.add(new Note(words.own("chosen", String.join(words.own("between-items"), chosen))));
         }
+        if (figures.total().query().only().containsKey(Dimension.ESTATE)) {
+            blocks.add(new Note(words.own("without-confidential")));
+        }
         if (isOfCompany()) {
             blocks.add(new Note(words.shared("figures.company.means")));
         }
@@ -137,6 +140,10 @@ final class ReportComposer {
 
     private String lead(Group total) {
         List<String> sentences = new ArrayList<>(inflow(total));
+        long byOthers = total.count(Figure.OPENED) - total.count(Figure.SETTLED) - total.count(Figure.STILL_OPEN);
+        if (isOfCompany() && byOthers > 0) {
+            sentences.add(words.own("lead.by-others", byOthers));
+        }
         if (total.count(Figure.FINISHED) > 0) {
             sentences.add(words.own("lead.finished", thisPeriod(), total.count(Figure.FINISHED)));
         }

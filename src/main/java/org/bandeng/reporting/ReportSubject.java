@@ -20,13 +20,14 @@ record ReportSubject(Jurisdiction reader, FigureQuery asked, StaffId author, Str
 
     /** Returns what to count. A company's report is about the work that it held, as its row in the town's report is. */
     FigureQuery query() {
-        return firm().filter(firm -> firm.kind() == Organisation.Kind.COMPANY)
+        return company()
                 .map(company -> asked.narrowed(Dimension.COMPANY, PlaceKeys.of(company)))
                 .orElse(asked);
     }
 
     String name() {
-        return firm().map(Organisation::name)
+        return company()
+                .map(Organisation::name)
                 .or(() -> Stream.of(Dimension.COMPANY, Dimension.ESTATE, Dimension.COMMUNITY)
                         .flatMap(dimension -> onlyKey(dimension).map(key -> reader.nameOf(dimension, key)).stream())
                         .filter(name -> !name.isEmpty())
@@ -81,6 +82,11 @@ record ReportSubject(Jurisdiction reader, FigureQuery asked, StaffId author, Str
 
     private boolean isTown() {
         return organisations().own().map(Organisation::kind).equals(Optional.of(Organisation.Kind.TOWN));
+    }
+
+    /** A contractor holds no ticket, so no report is about its work. */
+    private Optional<Organisation> company() {
+        return firm().filter(firm -> firm.kind() == Organisation.Kind.COMPANY);
     }
 
     private Optional<Organisation> firm() {

@@ -141,6 +141,7 @@ class ComparisonsIT extends FigureStories {
         assertThat(List.of("新登记", "期内办结", "办结率", "按时率", "满意率"))
                 .map(name -> tile(company, name).text())
                 .containsExactly("1", "0", "0% 0/1", "0% 0/1", "—");
+        assertThat(page(month + "&company=" + id("安居物业").value()).text()).contains("1 件上报后由社区");
         assertThat(value(by("社区", page(FIGURES)), "东城社区", "满意率").text()).isEqualTo("100% 1/1");
     }
 

@@ -125,6 +125,44 @@ class EstateAnswersIT extends CompanyStories {
     }
 
     @Test
+    void aCompanysPriceNeverStandsInForTheEstates() throws Exception {
+        enters(clerk, "长庆物业", "property-fee", "物业费每平方米1.1元。");
+        enters(clerk, "长庆物业", "parking-fee", "停车每月110元。");
+        enters(clerk, "长庆物业", "door-card", "到前台办，每张11元。");
+        enters(clerk, "长庆物业", "paying-fees", "到前台交。");
+        uploads("石油北苑收费表", "物业费每平方米每月1.62元。\n停车费每月162元。\n门禁卡每张26元。");
+
+        assertThat(asks("石油北苑物业费多少钱？停车费多少钱？")).contains("1.62元", "162元");
+        assertThat(asks("石油北苑物业费在哪交")).contains("到前台交");
+        for (String question : List.of("物业费和停车费分别多少", "想多配一张门禁卡，要多少钱", "门禁卡怎么办")) {
+            assertThat(livingAt("石油北苑3号楼1单元").says(question)).doesNotContain("1.1元", "110元", "11元");
+        }
+    }
+
+    @Test
+    void anEstateThatIsOnlyComparedIsNotTaken() throws Exception {
+        enters(clerk, "金水湾", "property-fee", "物业费每平方米2.47元。");
+        enters(clerk, "石油北苑", "property-fee", "物业费每平方米0.83元。");
+
+        for (TestResident resident : List.of(livingAt("石油北苑3号楼1单元"), TestResident.of(program))) {
+            assertThat(resident.says("金水湾物业费2块多，我们这多少钱")).contains(ASKS);
+            assertThat(resident.says("石油北苑")).contains("0.83元");
+        }
+        assertThat(asks("我是金水湾的，物业费多少钱")).contains("2.47元");
+    }
+
+    @Test
+    void twoQuestionsBeforeTheEstateAreBothAnswered() throws Exception {
+        enters(clerk, "金水湾", "property-fee", "物业费每平方米2.5元。");
+        enters(clerk, "金水湾", "parking-fee", "停车每月300元。");
+        TestResident resident = TestResident.of(program);
+        resident.says("物业费多少钱");
+
+        assertThat(resident.says("停车费多少钱")).contains(ASKS).doesNotContain("单上");
+        assertThat(resident.says("金水湾") + resident.says("金水湾")).contains("2.5元", "300元");
+    }
+
+    @Test
     void aRephrasedQuestionGetsNoFurtherOwnersFee() throws Exception {
         uploads("石油北苑收费标准", "装修押金每户2000元。");
         uploads("装修须知", "装修押金每户999元。");

@@ -28,12 +28,10 @@ record SlotFiller(ScriptRunner runner) {
 
     private static final Pattern ASKS_FOR_HOME = Pattern.compile("[您你](?:家在|家是|家?住)");
 
-    /** The first message may have filled a place with words such as 3号楼. They do not answer a question for the estate. */
-    void forgetPlaceWithoutEstate(Question question) {
+    /** The first message may have filled the place with 3号楼, or with an estate that it only compares. Neither answers a question for the estate. */
+    void forgetMentionedPlace(Question question) {
         if (question.kind() instanceof PlaceSlot place && place.estateOnly() && !runner.hasAnswer(ESTATE_NEEDED)) {
-            DialogFrame marked = runner.state().with(ESTATE_NEEDED, Answer.NOTHING);
-            runner.setState(
-                    runner.answer(question.slot()).value().isEmpty() ? marked.without(question.slot()) : marked);
+            runner.setState(runner.state().with(ESTATE_NEEDED, Answer.NOTHING).without(question.slot()));
         }
     }
 

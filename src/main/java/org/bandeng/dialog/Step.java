@@ -45,7 +45,7 @@ public sealed interface Step {
         @Override
         public Flow runIn(ScriptRunner runner) {
             SlotFiller filler = new SlotFiller(runner);
-            filler.forgetPlaceWithoutEstate(question);
+            filler.forgetMentionedPlace(question);
             if (runner.hasAnswer(question.slot())) {
                 return runner.next();
             }

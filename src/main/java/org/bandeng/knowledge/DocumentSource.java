@@ -6,6 +6,7 @@ import lombok.With;
 import org.bandeng.community.Owner;
 import org.bandeng.nlu.TextVectorizer;
 import org.bandeng.nlu.passage.Passage;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The office's documents, as the conversation needs them. */
@@ -21,8 +22,10 @@ public interface DocumentSource {
      */
     Mono<FoundAnswer> answer(Enquiry enquiry, Owner owner, TextVectorizer vectorizer, Mono<Clearance> clearance);
 
-    /** Returns whether a language model would be given any of an owner's passages for a question. It is not asked. */
-    Mono<Boolean> hasPassagesForModel(Enquiry enquiry, Owner owner, TextVectorizer vectorizer);
+    /** Returns an owner's passages that may have to do with a question. A language model would be given these. */
+    Flux<Passage> related(Enquiry enquiry, Owner owner, TextVectorizer vectorizer);
+
+    boolean hasModel();
 
     /**
      * The permission to send a question to a language model.

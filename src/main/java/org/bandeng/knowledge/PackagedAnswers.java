@@ -17,7 +17,6 @@ public record PackagedAnswers(OfficeFacts facts) {
     private static final String SHIPPED = ShippedDialogs.text("faq.yaml");
     private static final Pattern SENTENCE_END = Pattern.compile("(?<=[。；])");
     private static final Pattern ASK_THE_PROPERTY = Pattern.compile("[问找]物业");
-    private static final Pattern AMOUNT = Pattern.compile("(?<!单)元|免费|不[收要花][费钱]");
 
     /** Returns the entry as it may be said; empty if staff should answer instead. */
     public Optional<Faq.Entry> fit(Faq.Entry entry, String question) {
@@ -39,7 +38,7 @@ public record PackagedAnswers(OfficeFacts facts) {
                 || (!details.isEmpty() && EverydayQuestions.addressesOffice(question))
                 || (QuestionForms.PRICE.occurIn(question)
                         && !QuestionSubject.asksHow(question)
-                        && !AMOUNT.matcher(entry.answer()).find())
+                        && !FoundAnswer.statesPrice(entry.answer()))
                 || (otherOffice && entry.answer().contains("{community.name}"));
     }
 

@@ -28,7 +28,7 @@ class OwnerChoicesAdvice implements WebFluxConfigurer, HandlerMethodArgumentReso
     private static final String NAME = "ownerChoices";
 
     /** These pages show the choices, although their controllers do not ask for them. */
-    private static final List<PathPattern> PAGES = Stream.of("/inbox/{page:settings|faq}", "/inbox/setup/facts")
+    private static final List<PathPattern> PAGES = Stream.of("/inbox/settings", "/inbox/faq/**", "/inbox/setup/facts")
             .map(PathPatternParser.defaultInstance::parse)
             .toList();
 

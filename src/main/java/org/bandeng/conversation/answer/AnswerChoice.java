@@ -46,7 +46,11 @@ public final class AnswerChoice {
 
     /** Returns the question that the next follow-up takes its subject from. It names the estate that was asked about last. */
     public String subject() {
-        Place estate = estates.named() ? estates.known() : null;
+        Place estate = estates.named()
+                        && question.asked().isFollowUp()
+                        && !question.asked().words().equals(question.bare().words())
+                ? estates.known()
+                : null;
         return (estate == null ? question.asked() : question.naming(estate.name())).subject();
     }
 

@@ -137,7 +137,8 @@ public class AnswerLookup {
                     .flatMapSequential(search -> search.answer(question, clearance)
                             .switchIfEmpty(Mono.defer(() -> costOfReport(enquiry, search, plan)))
                             .switchIfEmpty(Mono.justOrEmpty(packaged)
-                                    .flatMap(usual -> insteadOfPackaged(enquiry, usual, search))))
+                                    .flatMap(usual -> insteadOfPackaged(enquiry, usual, search)))
+                            .switchIfEmpty(Mono.defer(() -> search.unsurePrice(question))))
                     .mapNotNull(answer -> given.unlessRepeated(enquiry.text(), answer))
                     .collectList()
                     .map(answers -> Map.entry(enquiry.text(), answers));

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.community.LocalFacts;
 import org.bandeng.community.Owner;
 import org.bandeng.community.Owners;
@@ -29,6 +30,7 @@ import org.bandeng.knowledge.Enquiry;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.knowledge.OfficeAnswers;
 import org.bandeng.nlu.place.PlaceReading;
+import org.bandeng.nlu.question.EverydayQuestions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,10 +65,15 @@ public record AskedEstates(Owners owners, List<Place> candidates, boolean named,
                 .flatMap(first -> first.commands().stream())
                 .toList();
         return Stream.of(
-                        Stream.of(plan.text()).flatMap(text -> namedIn(text, context).stream()),
+                        namedIn(plan.text(), context).map(named -> named.unlessCompared(plan.text(), context)).stream(),
                         commands.stream()
                                 .flatMap(command -> earlierWords(command, plan.situation(), context).stream())
-                                .flatMap(text -> namedIn(text, context).stream()),
+                                .flatMap(text -> namedIn(text, context).stream())
+                                // A question with a subject of its own need not be about the estate of the one before.
+                                .map(named ->
+                                        EverydayQuestions.factsIn(plan.text()).isEmpty()
+                                                ? named
+                                                : named.orHome(context)),
                         commands.stream()
                                 .flatMap(command -> placeOf(command, plan.situation(), context).stream())
                                 .map(place -> of(List.of(context.directory().compoundOf(place)), false, context)))
@@ -92,6 +99,30 @@ public record AskedEstates(Owners owners, List<Place> candidates, boolean named,
         return organisation
                 .map(owners::estatesOf)
                 .map(served -> of(served.containsAll(near) ? near : served, false, context));
+    }
+
+    /** An estate that is named outside the question may only be a comparison: 文萃苑停车费347，我们这多少钱. */
+    private AskedEstates unlessCompared(String text, MessageContext context) {
+        List<String> clauses = Clauses.punctuated(text);
+        List<String> naming = clauses.stream()
+                .filter(clause -> context.reader().estateNamedIn(clause) != null)
+                .toList();
+        if (naming.isEmpty()
+                || naming.stream().anyMatch(context::isQuestion)
+                || clauses.stream().noneMatch(context::isQuestion)) {
+            return this;
+        }
+        // 我是文萃苑的 tells the home, but a clause about a fee does not.
+        boolean aboutFee = naming.stream().anyMatch(EverydayQuestions::isPropertyBusiness);
+        return context.home() == null && aboutFee ? of(context.directory().estates(), false, context) : orHome(context);
+    }
+
+    private AskedEstates orHome(MessageContext context) {
+        Place home = context.home();
+        Place own = home == null ? null : context.directory().compoundOf(home);
+        return own == null || candidates.contains(own)
+                ? this
+                : of(Stream.concat(candidates.stream(), Stream.of(own)).toList(), false, context);
     }
 
     private static AskedEstates byBuilding(String text, MessageContext context) {
@@ -158,12 +189,22 @@ public record AskedEstates(Owners owners, List<Place> candidates, boolean named,
         return each(owners::at).allMatch(all -> all.contains(owner));
     }
 
-    /** Returns the answer of the nearest owner, and of its answers the first. It may be a rejected one. */
+    /** Returns the answer of the nearest owner, and of its answers the first. It is a rejected one if a nearer owner may have another price. */
     Optional<FoundAnswer> nearest(@Nullable Place estate, String question, Stream<FoundAnswer> answers) {
         List<Owner> near = owners.at(estate);
-        return answers.filter(answer -> near.contains(answer.owner()) && !isForOthers(answer, question, estate))
+        List<FoundAnswer> sorted = answers.filter(
+                        answer -> near.contains(answer.owner()) && !isForOthers(answer, question, estate))
                 .sorted(Comparator.comparingInt(answer -> near.indexOf(answer.owner())))
-                .findFirst();
+                .toList();
+        return sorted.stream()
+                .filter(answer -> !answer.isUnsurePrice())
+                .findFirst()
+                .map(answer -> sorted.stream()
+                        .takeWhile(nearer -> !nearer.owner().equals(answer.owner()))
+                        .filter(_ -> FoundAnswer.statesPrice(answer.text()))
+                        .findFirst()
+                        .map(unsure -> FoundAnswer.REJECTED.withOwner(unsure.owner()))
+                        .orElse(answer));
     }
 
     /**

@@ -114,7 +114,12 @@ public class QuestionHandlers implements CommandHandlers {
     private Mono<TurnResult> passOn(List<AskedQuestion> questions, AnswerQuestions command, MessageContext context) {
         Input.Words words = Input.Words.of(AskedQuestion.join(questions));
         String kind = questions.size() == 1 ? questions.get(0).topic().code() : "";
-        if (command.withReport()) {
+        // An earlier question that waits for its estate may never get a ticket.
+        boolean besideQuestion = OpenReport.unregistered(context.scripts(), context.dialogState())
+                .flatMap(context.scripts()::of)
+                .filter(Script::answersQuestions)
+                .isPresent();
+        if (command.withReport() && !besideQuestion) {
             return dialogs.say(
                     context.with(context.before()
                             .withDialogState(OpenReport.withDetail(context.scripts(), context.dialogState(), words))),

@@ -79,7 +79,7 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
         Decision decision = turn.decision();
         Situation situation = turn.situation();
         return !turn.subjects().isTaken()
-                && !situation.awaitsQuestion()
+                && situation.askingScript().filter(Script::answersQuestions).isEmpty()
                 && !decision.mayDecline()
                 && !(decision instanceof Decision.Confirm confirm && confirm.again())
                 && !decision.has(EmergencyCommand.class, GeneralCommand.MessageToStaff.class)

@@ -14,6 +14,7 @@ import org.bandeng.nlu.passage.Passage;
 import org.bandeng.nlu.passage.PassageIndex;
 import org.bandeng.nlu.passage.SearchResult;
 import org.springframework.stereotype.Component;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -57,15 +58,19 @@ class DocumentAnswers implements DocumentSource {
     }
 
     @Override
-    public Mono<Boolean> hasPassagesForModel(Enquiry enquiry, Owner owner, TextVectorizer vectorizer) {
+    public Flux<Passage> related(Enquiry enquiry, Owner owner, TextVectorizer vectorizer) {
         return documents
                 .indexes()
                 .publishOn(Schedulers.parallel())
-                .map(indexes -> model.isAvailable()
-                        && !related(indexes.of(owner), enquiry, vectorizer).isEmpty());
+                .flatMapIterable(indexes -> related(indexes.of(owner), enquiry, vectorizer));
     }
 
-    private static List<Passage> related(PassageIndex index, Enquiry enquiry, TextVectorizer vectorizer) {
+    @Override
+    public boolean hasModel() {
+        return model.isAvailable();
+    }
+
+    static List<Passage> related(PassageIndex index, Enquiry enquiry, TextVectorizer vectorizer) {
         Enquiry.AboutTicket ticket = enquiry.ticket();
         String text = ticket == null ? enquiry.text() : enquiry.words() + " " + ticket.report();
         return index.related(text, vectorizer, PASSAGES_FOR_MODEL);

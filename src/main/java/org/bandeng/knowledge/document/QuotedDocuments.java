@@ -1,5 +1,6 @@
 package org.bandeng.knowledge.document;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.bandeng.community.Owner;
@@ -8,8 +9,10 @@ import org.bandeng.knowledge.DocumentSource.Clearance;
 import org.bandeng.knowledge.Enquiry;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.TextVectorizer;
+import org.bandeng.nlu.passage.Passage;
 import org.bandeng.nlu.passage.PassageIndex;
 import org.bandeng.nlu.passage.Passages;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Documents in memory, which answer as the stored ones do without a language model. */
@@ -36,7 +39,12 @@ public final class QuotedDocuments implements DocumentSource {
     }
 
     @Override
-    public Mono<Boolean> hasPassagesForModel(Enquiry enquiry, Owner owner, TextVectorizer vectorizer) {
-        return Mono.just(false);
+    public Flux<Passage> related(Enquiry enquiry, Owner owner, TextVectorizer vectorizer) {
+        return Flux.fromIterable(owner.isEverybody() ? DocumentAnswers.related(index, enquiry, vectorizer) : List.of());
+    }
+
+    @Override
+    public boolean hasModel() {
+        return false;
     }
 }

@@ -140,6 +140,23 @@ class EstateAnswersIT extends CompanyStories {
     }
 
     @Test
+    void aCompanysPriceHidesBehindNoOtherAnswer() throws Exception {
+        enters(clerk, "长庆物业", "property-fee", "物业费每平方米1.3元。");
+        enters(clerk, "长庆物业", "bulky-waste", "大件清运每件100元。");
+        enters(clerk, "石油北苑", "parking-fee", "停车每月70元。");
+        assertThat(asks("石油北苑物业费多少？停车费呢？")).contains("1.3元", "70元", "长庆物业");
+
+        uploads("石油北苑收费表", "物业费每平方米每月0.95元。");
+        post(
+                clerk,
+                "/inbox/faq/entry",
+                Map.of("questions", "旧家具怎么处理", "answer", "请预约清运，每件60元。", "owner", code("石油北苑")));
+
+        assertThat(asks("石油北苑物业费多少？停车费呢？")).doesNotContain("1.3元");
+        assertThat(livingAt("石油北苑3号楼1单元").says("旧沙发不要了，物业拉走收钱不")).doesNotContain("100元");
+    }
+
+    @Test
     void anEstateThatIsOnlyComparedIsNotTaken() throws Exception {
         enters(clerk, "金水湾", "property-fee", "物业费每平方米2.47元。");
         enters(clerk, "石油北苑", "property-fee", "物业费每平方米0.83元。");

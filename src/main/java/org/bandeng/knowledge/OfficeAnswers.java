@@ -106,18 +106,22 @@ public record OfficeAnswers(LocalFacts local, DialogRelease release, LocalDateTi
         return facts(EverydayQuestions.isRepair(category) ? List.of(Fact.REPAIR_COST) : List.of());
     }
 
-    /** An answer from several facts counts as that of their nearest owner. */
+    /** An answer from several facts counts as that of their furthest owner, so that a nearer owner's document comes before it. */
     private Optional<FoundAnswer> joined(List<String> answers, Stream<Fact> facts) {
         if (answers.isEmpty() || answers.contains("")) {
             return Optional.empty();
         }
-        Owner owner = facts.map(local::ownerOf)
-                .min(Comparator.comparingInt(local.owners().at(local.place())::indexOf))
-                .orElse(Owner.EVERYBODY);
-        String source = owner.isEverybody()
-                ? say("fact-source", Map.of())
-                : say("fact-source-of", Map.of("name", local.owners().nameOf(owner)));
-        return Optional.of(new FoundAnswer(String.join("\n", answers), source, false, owner));
+        List<Owner> owners = facts.filter(fact -> !local.get(fact).isEmpty() || common().isInCalendar(fact))
+                .map(local::ownerOf)
+                .distinct()
+                .sorted(Comparator.comparingInt(local.owners().at(local.place())::indexOf))
+                .toList();
+        String source = owners.stream()
+                .map(owner -> owner.isEverybody()
+                        ? say("fact-source", Map.of())
+                        : say("fact-source-of", Map.of("name", local.owners().nameOf(owner))))
+                .collect(Collectors.joining("、"));
+        return Optional.of(new FoundAnswer(String.join("\n", answers), source, false, owners.getLast()));
     }
 
     private List<Office> officesMeant(String question, String context) {

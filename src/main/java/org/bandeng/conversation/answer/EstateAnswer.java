@@ -1,6 +1,7 @@
 package org.bandeng.conversation.answer;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,8 +109,29 @@ final class EstateAnswer {
                         fromDocuments(),
                         details().stream(),
                         facts.facts(factsAsked(), enquiry.words()).stream(),
-                        factInsteadOfEntry().stream())
+                        factInsteadOfEntry().stream(),
+                        unsurePrices())
                 .flatMap(Function.identity()));
+    }
+
+    /** Marks the owners whose FAQ has a price for a fact that is asked for, in a wording that may be too different to match. */
+    private Stream<FoundAnswer> unsurePrices() {
+        List<Fact> asked = factsAsked();
+        Map<Owner, Set<Faq.Entry>> written = new NamedOwners(context.release(), context.owners()).entries();
+        LocalDate today = context.reader().now().toLocalDate();
+        return context.owners().at(estate).stream()
+                .filter(owner -> !asked.isEmpty() && !owner.isEverybody())
+                .filter(owner -> written.getOrDefault(owner, Set.of()).stream()
+                        .anyMatch(own -> own.isValidOn(today)
+                                && isAboutAny(own, asked)
+                                && FoundAnswer.statesPrice(own.answer())))
+                .map(FoundAnswer.UNSURE_PRICE::withOwner);
+    }
+
+    private static boolean isAboutAny(Faq.Entry entry, List<Fact> facts) {
+        return entry.questions().stream()
+                .flatMap(wording -> EverydayQuestions.factsIn(wording).stream())
+                .anyMatch(facts::contains);
     }
 
     /** If the documents cover a part of the question without a sure answer, others might contradict them. */

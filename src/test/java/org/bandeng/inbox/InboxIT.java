@@ -81,7 +81,12 @@ class InboxIT {
         clerk.logIn("zhanghua", Staff.PASSWORD);
 
         assertThat(clerk.get("/inbox").statusCode()).isEqualTo(200);
-        assertThat(clerk.get("/inbox/staff").statusCode()).isEqualTo(403);
+        Document staff = Jsoup.parse(clerk.get("/inbox/staff").body());
+        String token = staff.selectFirst("[name=_csrf]").val();
+        assertThat(staff.select("form[action='/inbox/staff'][method=post]")).isEmpty();
+        assertThat(clerk.post("/inbox/staff", Map.of("_csrf", token, "username", "lisi", "name", "李四", "role", "admin"))
+                        .statusCode())
+                .isEqualTo(403);
     }
 
     @Test
@@ -209,7 +214,7 @@ class InboxIT {
         hire("onlydispatches");
         clerk.logIn("onlydispatches", Staff.PASSWORD);
 
-        HttpResponse<String> answer = clerk.get("/inbox/staff");
+        HttpResponse<String> answer = clerk.get("/inbox/directory");
 
         assertThat(answer.statusCode()).isEqualTo(403);
         assertThat(answer.body()).contains("您的账号不能看这一页");

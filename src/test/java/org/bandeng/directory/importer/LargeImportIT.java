@@ -133,8 +133,10 @@ class LargeImportIT {
                 () -> clerk.upload(page, "/inbox/households/upload", "file", Map.of(), file)
                         .body());
         timed("its import", () -> clerk.fillIn(preview, "/inbox/households/import"));
+        Object estate = program.value("select id from place where name = '第0苑'");
         Document residents = timed(
-                "the page of residents", () -> clerk.get("/inbox/residents").body());
+                "the page of residents",
+                () -> clerk.get("/inbox/residents?estate=" + estate).body());
 
         assertThat(program.value("select count(*) from flat_occupant")).isEqualTo((long) ROWS);
         assertThat(residents.select("#reach").text()).contains("第0苑1栋");

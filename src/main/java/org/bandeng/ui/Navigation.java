@@ -42,7 +42,7 @@ public record Navigation(String page) {
             Map.entry("register", List.of("residents", "households", "buildings", "flats")),
             Map.entry("notices", List.of("outages", "announcements")),
             Map.entry("topics", List.of("topics", "activities", "volunteers", "visits")),
-            Map.entry("answers", List.of("faq", "documents", "answers", "corrections")),
+            Map.entry("answers", List.of("faq", "facts", "documents", "answers", "corrections")),
             Map.entry("scripts", List.of("dialogs")),
             Map.entry("figures", List.of("figures")),
             Map.entry("system", List.of("services", "api", "audit", "account")));

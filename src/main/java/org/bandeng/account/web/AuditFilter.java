@@ -96,6 +96,7 @@ class AuditFilter implements WebFilter {
             Rule.of(HttpMethod.POST, "/inbox/residents/{subject}/assistant/*", AuditLog.Action.ASSISTANT),
             Rule.of(HttpMethod.POST, "/inbox/wechat/{*subject}", AuditLog.Action.WECHAT),
             Rule.of(HttpMethod.POST, "/inbox/setup/{*subject}", AuditLog.Action.SETUP),
+            Rule.of(HttpMethod.POST, "/inbox/{subject:facts}", AuditLog.Action.SETUP),
             Rule.of(HttpMethod.POST, "/inbox/{subject:services}/*", AuditLog.Action.SETUP),
             Rule.of(HttpMethod.POST, "/inbox/api/{*subject}", AuditLog.Action.API_ACCESS),
             Rule.of(HttpMethod.POST, "/inbox/qr/{*subject}", AuditLog.Action.WECHAT),

@@ -37,7 +37,7 @@ steps:
         accept: place
         home: false
   # 问话里说到了自家以外的地方，多半那里有事：回答以外，也登记给人看。只说了小区的不算。
-  - when: answer != "" && (place == "" || place == answer.estate || asked != "" || request.matches("家([^园苑属]|$)"))
+  - when: 'answer != "" && (asked != "" ? place != "" : place == "" || place == answer.estate || request.matches("家([^园苑属]|$)"))'
     then:
       - say: |-
           {answer}

@@ -21,8 +21,8 @@ import org.bandeng.interpreter.llm.ChatClient;
 import org.bandeng.interpreter.llm.ChatRequest;
 import org.bandeng.interpreter.llm.Masker;
 import org.bandeng.knowledge.document.DocumentService;
-import org.bandeng.knowledge.document.FactGuard;
 import org.bandeng.knowledge.document.Prompts;
+import org.bandeng.knowledge.document.WordingGuard;
 import org.bandeng.nlu.passage.Passage;
 import org.bandeng.publishing.PublishedDialogs;
 import org.springframework.stereotype.Service;
@@ -54,7 +54,7 @@ public class StaffAssistant {
      * A model's text for a person to check.
      *
      * @param title empty for a draft
-     * @param unsupported the numbers, dates and telephone numbers that stand in none of its sources
+     * @param unsupported the numbers, dates, links, promises and admissions that stand in none of its sources
      */
     public record Suggestion(String title, String text, List<String> unsupported) {}
 
@@ -154,6 +154,6 @@ public class StaffAssistant {
     }
 
     private static Suggestion suggestion(String title, String text, List<String> sources) {
-        return new Suggestion(title, text, FactGuard.unsupported(title + "\n" + text, sources));
+        return new Suggestion(title, text, WordingGuard.objections(title + "\n" + text, sources));
     }
 }

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
  * weekday, telephone number and link, and the claim that something is free. It cannot tell whether a number belongs to the right
  * thing. Pure.
  */
-public final class FactGuard {
+final class FactGuard {
 
     private FactGuard() {}
 
     /** Returns what the text states and no source does, with its numbers in digits; empty if all is borne out. */
-    public static List<String> unsupported(String text, List<String> sources) {
+    static List<String> unsupported(String text, List<String> sources) {
         Set<String> offered = sources.stream()
                 .flatMap(source -> new StatedFacts(source).offered().stream())
                 .collect(Collectors.toSet());

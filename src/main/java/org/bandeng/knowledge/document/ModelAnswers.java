@@ -51,7 +51,7 @@ class ModelAnswers {
     /**
      * Asks the model.
      *
-     * @return {@link FoundAnswer#NONE} if it finds no answer; {@link FoundAnswer#REJECTED} if it states what its sources do not;
+     * @return {@link FoundAnswer#NONE} if it finds no answer; {@link FoundAnswer#REJECTED} if the {@link WordingGuard} objects;
      *     empty if it fails or does not keep to the form
      */
     Mono<FoundAnswer> ask(Enquiry enquiry, List<Passage> passages, LocalDate today, String senderName) {
@@ -100,9 +100,9 @@ class ModelAnswers {
         cited.forEach(passage -> sources.add(passage.source() + "\n" + passage.quotation()));
         Enquiry.AboutTicket ticket = enquiry.ticket();
         sources.addAll(ticket == null ? List.of() : ticket.facts().values());
-        // A bracket begins a tag, or a placeholder that stands for nothing.
-        if (answer.contains("<") || !FactGuard.unsupported(answer, sources).isEmpty()) {
-            log.info("The language model stated something that its sources do not, so its answer is dropped");
+        if (!WordingGuard.objections(answer, sources).isEmpty()) {
+            log.info(
+                    "The language model stated or promised something that its sources do not, so its answer is dropped");
             return Mono.just(FoundAnswer.REJECTED);
         }
         if (answer.isEmpty() || cited.isEmpty()) {

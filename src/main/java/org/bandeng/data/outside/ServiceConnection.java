@@ -5,6 +5,7 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 import org.bandeng.data.ValidationException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -14,20 +15,27 @@ import tools.jackson.databind.json.JsonMapper;
  * @param url empty for the provider's
  * @param model empty for the provider's
  * @param always whether a language model also gets the messages that the program is sure of
+ * @param converse whether a language model also gets the office's facts and the last turns, and rewords replies
  */
-public record ServiceConnection(String provider, String url, String model, String apiKey, boolean always) {
+public record ServiceConnection(
+        String provider, String url, String model, String apiKey, boolean always, boolean converse) {
 
     public static final ServiceConnection NONE = preset("", "", "");
 
     private static final int LAST_PORT = 65_535;
 
     public static ServiceConnection preset(String provider, String url, String model) {
-        return new ServiceConnection(provider, url, model, "", false);
+        return new ServiceConnection(provider, url, model, "", false, false);
     }
 
-    /** Reads a setting's value, which is empty while the service is off. */
+    /** Reads a setting's value, which is empty while the service is off. A switch that it lacks is off. */
     public static ServiceConnection parse(String stored) {
-        return stored.isEmpty() ? NONE : JsonMapper.shared().readValue(stored, ServiceConnection.class);
+        return stored.isEmpty()
+                ? NONE
+                : JsonMapper.shared()
+                        .readerFor(ServiceConnection.class)
+                        .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+                        .readValue(stored);
     }
 
     public String toJson() {
@@ -44,7 +52,8 @@ public record ServiceConnection(String provider, String url, String model, Strin
                         url.isEmpty() ? preset.url : url,
                         model.isEmpty() ? preset.model : model,
                         apiKey,
-                        always));
+                        always,
+                        converse));
     }
 
     /**
@@ -61,7 +70,7 @@ public record ServiceConnection(String provider, String url, String model, Strin
         ValidationException.require(apiKey.matches("[!-~]*"), "service-key", "password");
         boolean sameAddress = earlier.completedBy(presets).orElse(NONE).url.equals(whole.url);
         return apiKey.isEmpty() && sameAddress
-                ? new ServiceConnection(provider, url, model, earlier.apiKey, always)
+                ? new ServiceConnection(provider, url, model, earlier.apiKey, always, converse)
                 : this;
     }
 

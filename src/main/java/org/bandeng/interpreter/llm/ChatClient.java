@@ -9,6 +9,14 @@ public interface ChatClient {
 
     boolean isConfigured();
 
+    /**
+     * Returns whether the office lets the model converse. Only then may it be sent the office's facts and short documents
+     * whole, the bot's replies and whether earlier tickets are on file, and reword a reply. That costs no query.
+     */
+    default boolean converses() {
+        return false;
+    }
+
     /** Returns the time limit of a request that names none. */
     Duration timeLimit();
 

@@ -89,6 +89,12 @@ class HttpChatClient implements ChatClient, ConfigurableService {
     }
 
     @Override
+    public boolean converses() {
+        LlmProperties service = properties();
+        return service.converse() && !service.baseUrl().isEmpty();
+    }
+
+    @Override
     public Duration timeLimit() {
         return configured.timeout();
     }

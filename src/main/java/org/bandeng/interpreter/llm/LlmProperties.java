@@ -15,6 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param apiKey empty if the service needs none
  * @param extraFields a JSON object whose fields are added to each request; a field that is null is removed
  * @param use which messages the model interprets
+ * @param converse whether the model also gets the office's facts and the last turns, and rewords replies
  * @param timeout how long a resident waits for the model; a reply that is too late for WeChat's call is pushed
  * @param rest how long to skip the service after a failure, so that residents do not wait for it while it is down
  * @param dailyCalls the most calls in a day; 0 for no limit
@@ -29,6 +30,7 @@ record LlmProperties(
         @DefaultValue("") String apiKey,
         @DefaultValue("") String extraFields,
         @DefaultValue("when-unsure") Use use,
+        @DefaultValue("false") boolean converse,
         @DefaultValue("8s") Duration timeout,
         @DefaultValue("1m") Duration rest,
         @DefaultValue("5000") int dailyCalls,
@@ -51,6 +53,7 @@ record LlmProperties(
                 entered.apiKey(),
                 extraFields,
                 entered.always() ? Use.ALWAYS : Use.WHEN_UNSURE,
+                entered.converse(),
                 timeout,
                 rest,
                 dailyCalls,

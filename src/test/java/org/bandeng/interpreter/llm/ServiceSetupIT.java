@@ -79,7 +79,7 @@ class ServiceSetupIT {
     void anotherInstanceAsksTheNewModel() {
         StoredSettings elsewhere = TestEnvironment.secondInstance().bean(StoredSettings.class);
         HttpChatClient model = program.bean(HttpChatClient.class);
-        String connection = new ServiceConnection("QWEN", MODEL.url(), "", KEY, true).toJson();
+        String connection = new ServiceConnection("QWEN", MODEL.url(), "", KEY, true, true).toJson();
         try {
             elsewhere.save(Map.of(model.setting(), connection)).block();
             await().until(model::isConfigured);
@@ -120,7 +120,7 @@ class ServiceSetupIT {
     void onlyANewConnectionStartsWithAlways() throws Exception {
         assertThat(page().select("[name=always][checked]")).hasSize(1);
 
-        String connection = new ServiceConnection("QWEN", MODEL.url(), "", KEY, false).toJson();
+        String connection = new ServiceConnection("QWEN", MODEL.url(), "", KEY, false, false).toJson();
         program.bean(StoredSettings.class)
                 .save(Map.of(program.bean(HttpChatClient.class).setting(), connection))
                 .block();
@@ -131,7 +131,7 @@ class ServiceSetupIT {
     @Test
     void theServersOwnSettingWins() {
         LlmProperties configured = FakeModel.settings("url=" + MODEL.url());
-        Settings stored = name -> new ServiceConnection("QWEN", MODEL.url(), "", KEY, true).toJson();
+        Settings stored = name -> new ServiceConnection("QWEN", MODEL.url(), "", KEY, true, true).toJson();
 
         assertThat(new HttpChatClient(configured, stored, WebClient.builder(), null, TestTime.CLOCK).properties())
                 .isEqualTo(configured);

@@ -107,7 +107,8 @@ class ServicesController {
                 form.optional("url", 300).replaceFirst("/(?:chat/completions|audio/transcriptions)?$", ""),
                 form.optional("model", 100),
                 form.optional("password", 2_000),
-                form.has("always"));
+                form.has("always"),
+                form.has("converse"));
     }
 
     private ServiceConnection entered(ConfigurableService service) {

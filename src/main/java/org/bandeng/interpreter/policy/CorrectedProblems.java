@@ -21,7 +21,9 @@ import org.bandeng.interpreter.command.GeneralCommand;
 record CorrectedProblems(Turn turn, Situation situation, Clause said, Decision decision) {
 
     Decision apply() {
-        if ((turn.isAsked() && !situation.isAskedBy("follow-up")) || decision.has(FollowUpCommand.Merge.class)) {
+        if (turn.withStaff()
+                || (turn.isAsked() && !situation.isAskedBy("follow-up"))
+                || decision.has(FollowUpCommand.Merge.class)) {
 
             return decision;
         }

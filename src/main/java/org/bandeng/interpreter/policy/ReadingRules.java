@@ -82,6 +82,9 @@ record ReadingRules(Turn turn, Readings readings) {
 
     /** Without a ticket to note them on, the words beside an address would reach nobody. */
     Turn asReport() {
+        if (turn.isChosen()) {
+            return turn;
+        }
         if (turn.decision().all(command -> command.is(HIDING)) && readings.ofReport() >= Thresholds.MAYBE_REPORT) {
             return turn.reading(readings.preferring(readings.labelled(Label::isReport)));
         }

@@ -25,7 +25,7 @@ record RepeatedReports(Turn turn, Situation situation, Clause said, Decision dec
 
     Decision apply() {
         return sentTwice()
-                .map(ticket -> Decision.of(new FollowUpCommand.Urge(ticket, said.words())))
+                .map(ticket -> Decision.of(again(ticket, said.words())))
                 .orElseGet(() -> decision.flatMap(command -> command instanceof DialogCommand.Start start
                                 && !turn.isChosen()
                         ? withoutRepeats(start)
@@ -92,9 +92,14 @@ record RepeatedReports(Turn turn, Situation situation, Clause said, Decision dec
         if (!repeated && request.today() && words.isShort()) {
             return new FollowUpCommand.RaisePriority(ticket, request);
         }
-        return !repeated && ticket.isInTalk()
-                ? FollowUpCommand.Comment.plain(ticket, request)
-                : new FollowUpCommand.Urge(ticket, request);
+        return !repeated && ticket.isInTalk() ? FollowUpCommand.Comment.plain(ticket, request) : again(ticket, request);
+    }
+
+    /** A repeated report urges, unless it only closes the story with a plea. */
+    private Command again(KnownTicket ticket, Input.Words words) {
+        return turn.isGuess() && turn.as(ToneRules::new).closes(ticket)
+                ? new FollowUpCommand.Comment(ticket, "detail", words)
+                : new FollowUpCommand.Urge(ticket, words);
     }
 
     /** The answer to the question for the place can show that the report has its ticket. One that cannot wait raises that. */

@@ -27,7 +27,7 @@ record SeveralTickets(Turn turn, Situation situation, Clause said, Decision deci
         boolean meant = stated
                 || decision.has(FollowUpCommand.SameProblem.class)
                 || (said.has(Cue.TWO_TICKETS) && said.has(Cue.WHY));
-        if (!meant || situation.isTakingReport()) {
+        if (!meant || situation.isTakingReport() || turn.withStaff()) {
             return decision;
         }
         // Outside a report there is none to drop, so a guess that merges nothing only passes the words on.

@@ -37,7 +37,7 @@ record ToneRules(Turn turn, Situation situation, Clause said, Decision decision)
     }
 
     /** The words accept the receipt that the bot has just given, or close the story with a plea: 请尽快清理，谢谢. */
-    private boolean closes(KnownTicket ticket) {
+    boolean closes(KnownTicket ticket) {
         return ticket.changed().compareTo(KnownTicket.ONE_TALK) <= 0
                 && ((said.first().isYes() && !said.has(Cue.HURRY))
                         || (turn.isInStory() && said.has(Cue.THANKS) && !said.has(Cue.URGING)));

@@ -93,7 +93,8 @@ record Turn(
     }
 
     /** Returns the ordinary matter that the words go on with; null if there is none. */
-    @Nullable Subject subject() {
+    @Nullable
+    Subject subject() {
         return subjects.matter().orElse(null);
     }
 
@@ -109,6 +110,12 @@ record Turn(
         return readings.best().filter(Interpretation::isExact).isPresent();
     }
 
+    /** Returns whether the reading is the built-in model's. */
+    boolean isGuess() {
+        return !isExact() && !isChosen();
+    }
+
+    /** Returns whether a language model has chosen the reading. */
     boolean isChosen() {
         return readings.isChosen();
     }

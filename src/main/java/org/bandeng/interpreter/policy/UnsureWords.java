@@ -32,7 +32,8 @@ record UnsureWords(Turn turn, Situation situation, Clause said, Decision decisio
     }
 
     private boolean isOnlyNoted() {
-        return decision instanceof Decision.Execute
+        return !turn.withStaff()
+                && decision instanceof Decision.Execute
                 && decision.named().noneMatch(KnownTicket::isAssigned)
                 && decision.all(command -> command.is(
                         FollowUpCommand.Comment.class,

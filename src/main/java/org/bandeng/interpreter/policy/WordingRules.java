@@ -72,7 +72,7 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
     /** A question about a number that is none of the sender's is no enquiry, and is not about another ticket either. */
     Decision unknownTicket() {
         return JobNumber.askedAbout(said)
-                .filter(number -> !situation.sender().staff() && !turn.isAsked())
+                .filter(number -> !situation.sender().staff() && !turn.isAsked() && !turn.withStaff())
                 .filter(number -> situation.tickets().stream().noneMatch(ticket -> ticket.hasNumber(number)))
                 .filter(number -> decision.meant()
                                 .has(GeneralCommand.ListTickets.class, FollowUpCommand.ShowStatus.class)
@@ -157,6 +157,9 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
 
     /** Lets somebody go on whose first few words name neither a problem nor a question: 物业在不, or a single character. */
     Decision opening() {
+        if (turn.isChosen()) {
+            return decision;
+        }
         Command only = decision.only();
         if (isSalutation(only)) {
             return Decision.of(new GeneralCommand.Inform("go-ahead"));

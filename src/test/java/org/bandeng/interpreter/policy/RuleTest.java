@@ -29,7 +29,20 @@ class RuleTest {
     @Test
     void theManualListsTheRulesInOrder() throws IOException {
         ResourceBundle english = ResourceBundle.getBundle("messages", Locale.ENGLISH);
-        assertListed("Rule", Rule.values(), rule -> english.getString("rule." + rule.code()));
+        assertListed(
+                "Rule | Phase",
+                Rule.values(),
+                rule -> "`%s` | %s".formatted(rule.phase().code(), english.getString("rule." + rule.code())));
+    }
+
+    @Test
+    void theManualListsThePhasesInOrder() throws IOException {
+        assertListed("Phase", Phase.values(), commentsIn("policy/Phase.java"));
+    }
+
+    @Test
+    void thePhasesRunOneAfterTheOther() {
+        assertThat(Stream.of(Rule.values()).map(Rule::phase)).isSorted().contains(Phase.values());
     }
 
     @Test
@@ -42,7 +55,7 @@ class RuleTest {
         assertListed("Recognizer", Recognizer.values(), commentsIn("reading/Recognizer.java"));
     }
 
-    private static Function<Coded, String> commentsIn(String file) throws IOException {
+    private static <T> Function<T, String> commentsIn(String file) throws IOException {
         String source = Files.readString(Path.of("src/main/java/org/bandeng/interpreter", file));
         return constant -> Pattern.compile("/\\*\\* (.*) \\*/\\s+" + constant + "\\b")
                 .matcher(source)
@@ -53,11 +66,12 @@ class RuleTest {
     }
 
     /** With {@code -Dupdate.docs=true} it writes the table. */
-    private static void assertListed(String heading, Coded[] rows, Function<Coded, String> purpose) throws IOException {
+    private static <T extends Coded> void assertListed(String heading, T[] rows, Function<T, String> purpose)
+            throws IOException {
         String head = "| " + heading + " | Purpose |\n";
         String table = Stream.of(rows)
                 .map(row -> "| `%s` | %s |\n".formatted(row.code(), purpose.apply(row)))
-                .collect(Collectors.joining("", head + "| --- | --- |\n", "\n"));
+                .collect(Collectors.joining("", head + head.replaceAll("\\w+", "---"), "\n"));
         Path page = Path.of("docs/reference/rules.md");
         if (Boolean.getBoolean("update.docs")) {
             Files.writeString(page, Files.readString(page).replaceFirst(Pattern.quote(head) + "(\\|.*\n)*\n", table));

@@ -29,9 +29,12 @@ public record ForcedReadings(Situation situation, Message message) {
     /** Takes the fields of a labelled turn's situation, with single quotes: {@code 'withStaff':true,'tickets':[]}. */
     public static ForcedReadings of(String situation, String text) {
         String line = "{'situation':{" + situation + "},'message':'','commands':[{'do':'Unclear'}]}";
-        TurnSituation written = LabelledTurn.parse(line.replace('\'', '"')).situation();
-        MessageReader reader = written.reader(READER);
-        Situation known = written.toSituation(RELEASE.scripts(), RELEASE.notices(), reader);
+        return of(LabelledTurn.parse(line.replace('\'', '"')).situation(), text);
+    }
+
+    public static ForcedReadings of(TurnSituation written, String text) {
+        MessageReader reader = written.reader(READER).forOneTurn();
+        Situation known = reader.mask(written.toSituation(RELEASE.scripts(), RELEASE.notices(), reader));
         return new ForcedReadings(known, Message.read(reader, text, "", RELEASE.scripts(), known.dialog()));
     }
 

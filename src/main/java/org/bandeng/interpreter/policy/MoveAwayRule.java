@@ -35,7 +35,9 @@ record MoveAwayRule(Turn turn, Situation situation, Clause said, Decision decisi
         boolean ofSelf =
                 said.has(Cue.MYSELF) && !turn.withStaff() && !situation.sender().staff();
         return (ofSelf && said.isListed("move-away"))
-                || (idle && (said.isListed("move-away") || said.probability(Label::isMoveAway) >= Thresholds.LIKELY))
+                || (idle
+                        && (said.isListed("move-away")
+                                || (turn.isGuess() && said.probability(Label::isMoveAway) >= Thresholds.LIKELY)))
                 || turn.readings().shareOf(Label::isMoveAway) >= Thresholds.LIKELY;
     }
 

@@ -32,6 +32,9 @@ record ProtestRule(Turn turn, Situation situation, Clause said, Decision decisio
 
     /** 明天不行 after a repairer's proposal is about that visit. */
     Decision apply() {
+        if (turn.isChosen()) {
+            return decision;
+        }
         List<KnownTicket> named = PriorityChange.tickets(turn);
         Command only = decision.only();
         return (named.isEmpty() ? situation.reported() : named)

@@ -49,6 +49,11 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
         GeneralCommand.Complain.class
     };
 
+    /** These bring all their words to a person, or ask what has happened. */
+    private static final Class<?>[] REPROACHES = {
+        FollowUpCommand.Urge.class, FollowUpCommand.Complain.class, GeneralCommand.Complain.class
+    };
+
     static Decision apply(Turn turn) {
         Decision decision = turn.decision();
         List<AskedQuestion> questions = mayHoldMore(turn) && mayApply(turn) ? questionsIn(turn) : List.of();
@@ -62,9 +67,14 @@ record QuestionRule(Turn turn, Situation situation, Clause said, List<AskedQuest
     private static List<AskedQuestion> questionsIn(Turn turn) {
         QuestionReader reader = new QuestionReader(turn.situation(), turn.said());
         // What a language model has called a remark asks nothing.
-        return turn.isChosen() && (turn.isAside() || turn.decision().all(Command::isNote))
-                ? List.of()
-                : turn.isInStory() ? reader.inStory() : reader.read();
+        if (turn.isChosen() && (turn.isAside() || turn.decision().all(Command::isNote))) {
+            return List.of();
+        }
+        List<AskedQuestion> found = turn.isInStory() ? reader.inStory() : reader.read();
+        // In what it has called a reproach or a greeting, only a question for the office's telephone or hours is one.
+        return turn.isChosen() && turn.decision().all(command -> command.is(REPROACHES) || turn.isSmallTalk(command))
+                ? found.stream().filter(each -> each.topic().isAboutOffice()).toList()
+                : found;
     }
 
     /** Of exact words, only the answer that gives a place can say something besides. */

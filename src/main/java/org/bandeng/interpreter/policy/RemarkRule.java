@@ -56,7 +56,7 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
         if (remark == null || (!turn.startsReport() && remark.isNote())) {
             return decision;
         }
-        if (turn.startsReport() && (isClearReport() || Secrecy.isPrivate(said))) {
+        if (turn.startsReport() && (turn.isChosen() || isClearReport() || Secrecy.isPrivate(said))) {
             // The question for a score would keep the report waiting.
             return decision.flatMap(command -> Stream.of(
                     command instanceof FollowUpCommand.Fixed fixed

@@ -25,6 +25,7 @@ record RepeatedReports(Turn turn, Situation situation, Clause said, Decision dec
 
     Decision apply() {
         return sentTwice()
+                .filter(_ -> turn.isGuess() || turn.startsReport())
                 .map(ticket -> Decision.of(again(ticket, said.words())))
                 .orElseGet(() -> decision.flatMap(command -> command instanceof DialogCommand.Start start
                                 && !turn.isChosen()

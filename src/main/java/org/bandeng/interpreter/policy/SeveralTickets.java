@@ -24,9 +24,8 @@ record SeveralTickets(Turn turn, Situation situation, Clause said, Decision deci
     /** Merges two tickets that the words, or a sure guess, call one matter. */
     Decision merge() {
         boolean stated = said.has(Cue.ONE_MATTER);
-        boolean meant = stated
-                || decision.has(FollowUpCommand.SameProblem.class)
-                || (said.has(Cue.TWO_TICKETS) && said.has(Cue.WHY));
+        boolean meant = decision.has(FollowUpCommand.SameProblem.class)
+                || (turn.isGuess() && (stated || (said.has(Cue.TWO_TICKETS) && said.has(Cue.WHY))));
         if (!meant || situation.isTakingReport() || turn.withStaff()) {
             return decision;
         }

@@ -148,7 +148,9 @@ record SubjectRule(Turn turn, Situation situation, Clause said, Decision decisio
 
     /** A feature may decline a question or a note. So these are only attempted, and the decision stays behind them. */
     List<Decision> attempts() {
-        if (turn.takesOffer() || (turn.message().isEnglish() && turn.message().mayTellOfHarm())) {
+        if (turn.takesOffer()
+                || isChosenMatter()
+                || (turn.message().isEnglish() && turn.message().mayTellOfHarm())) {
             return List.of();
         }
         if (turn.subject() instanceof Subject.OfFeature about && about.kind() == Subject.Kind.FEATURE) {
@@ -160,6 +162,14 @@ record SubjectRule(Turn turn, Situation situation, Clause said, Decision decisio
         return turn.isAsked() || turn.withStaff() || mayBeDanger()
                 ? List.of()
                 : topic().map(this::toTopic).orElseGet(this::toEarlierTopic);
+    }
+
+    /** A language model has no command for a note to a feature, but its report, or its words about a ticket, are none. */
+    private boolean isChosenMatter() {
+        return turn.isChosen()
+                && turn.readings().best().stream()
+                        .flatMap(best -> best.commands().stream())
+                        .anyMatch(command -> turn.startsReport(command) || command instanceof FollowUpCommand);
     }
 
     private List<Decision> toTopic(ChatQuestion asked) {

@@ -16,11 +16,12 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Label;
 import org.bandeng.nlu.TodayList.Match;
 
 /**
  * Applies the office's list of problems that cannot wait, whatever the message was read as. It marks a report for today, or raises the
- * ticket that the message adds to. It never lowers anything.
+ * ticket that the message adds to. A question binds nobody, and nothing is ever lowered.
  */
 record TodayRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
@@ -80,7 +81,7 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
                     start.requests().stream().map(this::marked).toList(), start.replaces());
         }
         if (command instanceof GeneralCommand.Ask ask) {
-            return new GeneralCommand.Ask(marked(ask.question()));
+            return onlyAsks("", said.read(ask.question())) ? ask : new GeneralCommand.Ask(marked(ask.question()));
         }
         if (command instanceof GeneralCommand.Complain complain) {
             return new GeneralCommand.Complain(marked(complain.words()));
@@ -180,10 +181,28 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
         return words.isRefusal()
                 ? Optional.empty()
                 : news(ticket.words(), words)
+                        .filter(_ -> !onlyAsks(ticket.words(), words))
                         .filter(match -> words.isChat() || !turn.isInStory() || counts(words, match, ticket.script()))
                         .filter(any -> words.statesFault()
                                 || words.probability(label -> label.isSmallTalk() || label.isAside())
                                         < Thresholds.SMALL_TALK);
+    }
+
+    /** Returns whether nothing but a question fits the list: 井盖啥时候能弄，都三天了, unlike 井盖没了，啥时候能弄. */
+    private boolean onlyAsks(String earlier, Clause words) {
+        return words.parts().stream().anyMatch(TodayRule::isBareQuestion)
+                && words.parts().stream()
+                        .filter(part -> !isBareQuestion(part))
+                        .reduce(Clause::and)
+                        .flatMap(rest -> news(earlier, rest))
+                        .isEmpty();
+    }
+
+    /** 井盖怎么不见了 has the form of a question, and reports. */
+    private static boolean isBareQuestion(Clause part) {
+        return part.isQuestion()
+                && part.probability(Label::isReport)
+                        < (part.statesFault() ? Thresholds.MAYBE_REPORT : Thresholds.IN_STORY);
     }
 
     /** Of a message with several matters, only the part about the ticket counts. What a new report says has its ticket already. */

@@ -52,14 +52,18 @@ public final class CommandBuilder {
     private final ReportBuilder reports;
 
     public CommandBuilder(Situation situation, Message message) {
-        this(situation, message, Map.of());
+        this(new ReportBuilder(situation, message));
     }
 
-    /** @param chosen the category for parts of the message, which then counts instead of the category model's */
+    /** Builds a language model's choice, in which parts of the message may have their category. */
     public CommandBuilder(Situation situation, Message message, Map<String, Script> chosen) {
-        this.situation = situation;
-        this.message = message;
-        this.reports = new ReportBuilder(situation, message, chosen);
+        this(new ReportBuilder(situation, message, true, chosen));
+    }
+
+    private CommandBuilder(ReportBuilder reports) {
+        this.situation = reports.situation();
+        this.message = reports.message();
+        this.reports = reports;
     }
 
     /** Returns empty if a label has no command here, such as a correction of the place that names none. */
@@ -316,12 +320,7 @@ public final class CommandBuilder {
                     case REPEAT_QUESTION -> new DialogCommand.RepeatQuestion(words);
                     case SHOW_STATUS ->
                         reports.unregistered(words).orElseGet(() -> new GeneralCommand.ListTickets(words));
-                    case COMPLAIN ->
-                        reports.answered(words)
-                                .orElseGet(() -> new GeneralCommand.Complain(
-                                        reports.unregistered(words).orElse(null) instanceof DialogCommand.Start start
-                                                ? start.request()
-                                                : words));
+                    case COMPLAIN -> reports.complaint(words);
                     case SET_HOME -> home(label, words);
                     case SET_CONTACT -> contact(words);
                     case REQUEST_PERSON -> new GeneralCommand.RequestPerson(words);

@@ -32,15 +32,16 @@ import org.bandeng.nlu.question.Faq;
 /**
  * Makes the commands that start a script.
  *
- * @param chosen the category that a language model has chosen for parts of the message
+ * @param byModel whether a language model has chosen the commands
+ * @param chosen the category that it has chosen for parts of the message
  */
-public record ReportBuilder(Situation situation, Message message, Map<String, Script> chosen) {
+public record ReportBuilder(Situation situation, Message message, boolean byModel, Map<String, Script> chosen) {
 
     /** A shorter report that fits no category says too little to send anybody. */
     private static final int MIN_CATCH_ALL_LETTERS = 8;
 
     public ReportBuilder(Situation situation, Message message) {
-        this(situation, message, Map.of());
+        this(situation, message, false, Map.of());
     }
 
     boolean isChosen(Input.Words words) {
@@ -188,6 +189,16 @@ public record ReportBuilder(Situation situation, Message message, Map<String, Sc
                 .filter(script ->
                         !words.place().named() && faqEntry(words.text()).isPresent())
                 .map(script -> question(script, words));
+    }
+
+    /** The built-in model takes some questions for anger, so a sure answer of the FAQ comes before its guess. */
+    Command complaint(Input.Words words) {
+        return answered(words)
+                .filter(_ -> !byModel)
+                .orElseGet(() -> new GeneralCommand.Complain(
+                        unregistered(words).orElse(null) instanceof DialogCommand.Start start
+                                ? start.request()
+                                : words));
     }
 
     /** 上周报的漏水怎么还没人来 needs a ticket if the resident has none, because they reported it elsewhere. */

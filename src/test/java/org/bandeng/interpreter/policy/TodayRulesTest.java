@@ -110,6 +110,41 @@ public class TodayRulesTest {
                 .allSatisfy(decision -> assertThat(applied(turn, decision)).isEqualTo(decision));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "road-drainage, 路面有点不平, 井盖啥时候能弄, false",
+        "road-drainage, 井盖有点松, 井盖啥时候能弄, false",
+        "road-drainage, 井盖有点松, 你好，井盖啥时候能弄？, false",
+        "road-drainage, 井盖有点松, 井盖啥时候能弄，都三天了, false",
+        "road-drainage, 井盖有点松, 井盖的事谁来修, false",
+        "water-power-gas-heating, 水龙头滴水, 修的时候会停水吗, false",
+        "road-drainage, 井盖有点松, 井盖没了，啥时候能弄, true",
+        "road-drainage, 井盖有点松, 井盖怎么不见了, true",
+        "elevator, 电梯按钮不太灵, 电梯咋又停了, true",
+        "facilities, 秋千有点响, 秋千链子断了怎么办, true"
+    })
+    void aQuestionRaisesOnlyWithANewFact(String script, String report, String text, boolean raises) {
+        ForcedReadings turn = ForcedReadings.of(ticket(script, report, "'told':'20m'"), text);
+
+        assertThat(turn.readings())
+                .filteredOn(reading -> reading.probability() == 1
+                        && reading.labels().getFirst().name().equals("AskAbout:when"))
+                .flatMap(reading -> List.of(reading, reading.withChosen(true)))
+                .map(reading -> new CommandPolicy(turn.situation(), turn.message(), List.of(reading))
+                        .decide()
+                        .has(FollowUpCommand.RaisePriority.class))
+                .containsOnly(raises);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"停水会提前通知吗", "楼道里能放折叠电动车吗"})
+    void anEnquiryIsNoMatterForToday(String text) {
+        ForcedReadings turn = ForcedReadings.of("", text);
+        Decision asks = Decision.of(new GeneralCommand.Ask(turn.message().words()));
+
+        assertThat(applied(turn, asks)).isEqualTo(asks);
+    }
+
     @Test
     void detailMarksTheReportThatIsBeingTaken() {
         ForcedReadings turn =

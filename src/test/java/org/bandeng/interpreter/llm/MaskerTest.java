@@ -41,7 +41,7 @@ class MaskerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"120打了", "再不来我打12345", "收了我300块", "下午3点到5点在家", "一栋楼都停电了", "给5分"})
+    @CsvSource({"120打了", "再不来我打12345", "收了我300块", "每月 200 元", "下午3点到5点在家", "一栋楼都停电了", "给5分"})
     void wordsThatIdentifyNobodyStay(String text) {
         assertThat(masker.mask(text)).isEqualTo(text);
     }

@@ -36,8 +36,8 @@ steps:
       - hear: place
         accept: place
         home: false
-  # 问话里说到了自家以外的地方，多半那里有事：回答以外，也登记给人看。只说了小区的不算。
-  - when: 'answer != "" && (asked != "" ? place != "" : place == "" || place == answer.estate || request.matches("家([^园苑属]|$)"))'
+  # 问话里说到了自家以外的地方，多半那里有事：回答以外，也登记给人看。只说了小区的，和光问价钱、规定的，都不算。
+  - when: 'answer != "" && (asked != "" ? place != "" : answer.complete || place == "" || place == answer.estate || request.matches("家([^园苑属]|$)"))'
     then:
       - say: |-
           {answer}

@@ -214,13 +214,16 @@ public class DialogRunner {
             return next(
                     find,
                     Input.Outcome.of(Map.of(
-                            "answer", answer.text(),
-                            "answer.source", answer.source(),
+                            "answer",
+                            answer.text(),
+                            "answer.source",
+                            answer.source(),
+                            "answer.complete",
+                            String.valueOf(searched && choice.isComplete()),
                             "answer.estate",
-                                    estate == null
-                                            ? ""
-                                            : String.valueOf(estate.id().value()),
-                            "answer.needs_estate", String.valueOf(needsEstate))));
+                            estate == null ? "" : String.valueOf(estate.id().value()),
+                            "answer.needs_estate",
+                            String.valueOf(needsEstate))));
         }
 
         /** Returns the emergency detected in the first input of this turn; empty if there is none. */

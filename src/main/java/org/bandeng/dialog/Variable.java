@@ -91,6 +91,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
                 ValueType.TEXT,
                 20,
                 "按哪个小区查的，是它的编号：地点只说到这个小区，就等于 place。只有一个小区，或者不知道是哪一个，就是空的");
+        register("look up", "answer.complete", ValueType.FLAG, 2, "居民只是问，没说哪里有事，本小区的资料也答上了");
         register("look up", "answer.needs_estate", ValueType.FLAG, 2, "各小区的回答不一样，又不知道居民问的是哪一个");
         register("cancel", "cancelled", ValueType.TEXT, 20, "取消了什么，没有就是空的");
         register("cancel", "cancelled.request", ValueType.FLAG, 2, "取消的是要登记的事");

@@ -7,11 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.community.Owner;
 import org.bandeng.community.Place;
 import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.MessageContext;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.knowledge.Enquiry;
+import org.bandeng.knowledge.EstateKnowledge;
 import org.bandeng.knowledge.FoundAnswer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +57,19 @@ public final class AnswerChoice {
         return (estate == null ? question.asked() : question.naming(estate.name())).subject();
     }
 
+    /**
+     * Returns whether the office's own word leaves nothing to register. A second clause may tell of something at the place that is
+     * asked about, unless a language model has read it.
+     */
+    public boolean isComplete() {
+        String words = question.asked().words();
+        return !AnswerPatterns.describesProblem(words)
+                && officesWord()
+                        .filter(answer ->
+                                answer.generated() || Clauses.punctuated(words).size() == 1)
+                        .isPresent();
+    }
+
     /** Returns whether the candidates have different answers. */
     public boolean needsEstate() {
         return AskedEstates.differ(all().map(EstateAnswer::choose).toList());
@@ -68,6 +84,11 @@ public final class AnswerChoice {
     /** Returns the owners whose documents may have the answer, the nearest first. */
     List<Owner> ownersToSearch() {
         return all().flatMap(EstateAnswer::ownersToSearch).distinct().toList();
+    }
+
+    /** Returns what a language model is told beside the documents. Call it only if there is at most one candidate. */
+    EstateKnowledge knowledge() {
+        return inEstate.apply(estates.known()).knowledge();
     }
 
     /** Returns the first wording of the packaged entry that would answer in some estate if no document did. */

@@ -255,7 +255,7 @@ final class EnvironmentModel {
                     .toList();
         }
         if (action instanceof DialogAction.FindAnswer) {
-            return List.of("answer", "answer.source", "answer.estate", "answer.needs_estate");
+            return List.of("answer", "answer.source", "answer.complete", "answer.estate", "answer.needs_estate");
         }
         return action instanceof DialogAction.Rate ? List.of("low", "reopened") : List.of();
     }

@@ -88,7 +88,7 @@ class ForcedConversationsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"物业光会收钱", "什么破物业", "这小区没法住了"})
-    void aGrumbleIsAskedAboutAndNeverLost(String grumble) {
+    void aGrumbleIsAskedAboutAndOpensNoTicketByItself(String grumble) {
         assertThat(talk.say(grumble).reply()).contains("对不起", "什么情况");
         assertThat(talk.done).isEmpty();
 
@@ -96,7 +96,7 @@ class ForcedConversationsTest {
         assertThat(talk.opened()).extracting(DialogAction.OpenTicket::category).containsExactly("parking");
 
         talk.offline.handle(new Input.Silence(false), talk.nextTurn());
-        assertThat(talk.opened()).extracting(DialogAction.OpenTicket::words).containsExactly(grumble);
+        assertThat(talk.opened()).extracting(DialogAction.OpenTicket::words).doesNotContain(grumble);
     }
 
     /** No model is asked, so none can misread the words. */

@@ -4,6 +4,8 @@ document-answer: |-
   （依据：{note}）
   没解决？回复“人工”，工作人员答复您。
 generated-from: "{note}，由 AI 整理"
+# 大模型改写过的回复，要让居民知道。
+reworded: "{text}（由 AI 整理）"
 follow-up-unknown: 这一点我不清楚。
 
 # 报事的时候顺口问的话。side-answer：有现成答案；question-with-report：写进这一单；question-on-ticket：记到已有的单上。
@@ -61,6 +63,8 @@ passed-on: 这句话我没看明白，已经记下，转给工作人员了，有
 passed-on-brief: 您的话已经转给工作人员。
 # 居民说了家人生病之类的难处，登记以后加上这句。
 passed-on-personal: 也转给工作人员了。要是有人情况不好，别等我们，马上打 120。
+# 居民接连生气，问了也没说是什么事。
+anger-passed-on: 让您生气了，对不起。您的话转给工作人员了，看到后会在这里答复您。
 # 拿不准居民要办什么，话记到单上以后加上这句。
 passed-on-too: 也转给工作人员了。
 passed-on-english: "I did not understand that, so I have passed your message to our staff. They will reply here if needed. If anybody is in danger, do not wait: call 119 (fire), 120 (ambulance) or 110 (police)."

@@ -45,6 +45,7 @@ english-document-answer: |-
   {text}
   (Source: {note})
   Still need help? Write "person" to ask our staff.
+english-anger-passed-on: I am sorry that we have upset you. I have passed your words to our staff, who will reply here.
 english-generated-from: '{note}, summarised by AI'
 english-follow-up-unknown: I do not know about that.
 english-side-answer: '{text} (Source: {note})'

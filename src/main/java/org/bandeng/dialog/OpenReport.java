@@ -6,7 +6,7 @@ import org.bandeng.dialog.slot.PlaceSlot;
 /** The report that the bot is taking. */
 public final class OpenReport {
 
-    /** Marks a dialog that began with a complaint. It goes to staff even if the resident says no more. */
+    /** Marks a dialog that began with anger about nothing in particular. */
     public static final String COMPLAINT = "#complaint";
 
     private OpenReport() {}
@@ -43,6 +43,14 @@ public final class OpenReport {
                 && DialogEngine.pendingQuestion(scripts, state)
                         .filter(asked -> asked.kind() instanceof PlaceSlot slot && slot.ifNeeded())
                         .isPresent();
+    }
+
+    /** Returns whether the bot has asked an angry resident what has happened, and knows nothing yet. */
+    public static boolean isBareComplaint(ConversationState state) {
+        DialogFrame top = state.top();
+        return top != null
+                && top.answers().containsKey(COMPLAINT)
+                && top.answered().isEmpty();
     }
 
     /** Returns whether a report waits for an answer that it can do without: its place, or an optional one. */

@@ -78,11 +78,20 @@ class SilentResidentsIT extends TownStories {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"我想反映个问题", "停车的事你们管不管"})
+    @ValueSource(strings = {"我想反映个问题", "停车的事你们管不管", "你们都是一群废物", "垃圾物业"})
     void whatMayBeAReportStaysInTheQueue(String words) throws Exception {
         auntLi.says(words);
 
         assertThat(queueAfterAWeek()).contains("等待人工", words);
+        assertThat(tickets()).isZero();
+    }
+
+    @Test
+    void aSecondInsultGoesToAPerson() throws Exception {
+        auntLi.says("你们都是一群废物");
+
+        assertThat(auntLi.says("一群吃干饭的")).contains("转给工作人员");
+        assertThat(queueAfterAWeek()).contains("等待人工", "吃干饭");
         assertThat(tickets()).isZero();
     }
 

@@ -102,6 +102,13 @@ public class GeneralHandlers implements CommandHandlers {
 
     /** One apology, and then the words become a part of the open report or the beginning of a new one. */
     private Mono<TurnResult> complain(GeneralCommand.Complain command, MessageContext context) {
+        if (OpenReport.isBareComplaint(context.dialogState())
+                && !context.mayBeReport(command.words().text())) {
+            // Asking again would end in a ticket that says neither what is wrong nor where.
+            return passOn(
+                    new GeneralCommand.PassOn("anger-passed-on"),
+                    context.with(context.before().withoutTop()));
+        }
         Input input = context.isInDialog()
                 ? new Input.Command(Input.Command.Type.ADD_DETAIL, command.words())
                 : opening(command.words());

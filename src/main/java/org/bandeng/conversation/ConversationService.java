@@ -13,9 +13,12 @@ import org.bandeng.conversation.state.ConversationLock;
 import org.bandeng.conversation.state.LockedConversation;
 import org.bandeng.conversation.state.LockedConversations;
 import org.bandeng.conversation.state.StoredConversation;
+import org.bandeng.conversation.wording.FinishedTurn;
+import org.bandeng.conversation.wording.ReplyWording;
 import org.bandeng.data.UnitsOfWork;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Processes and answers residents' messages, once each and in order. The methods follow a message from top to bottom. */
@@ -32,10 +35,11 @@ public class ConversationService {
     private final InboundMessageWriter messages;
     private final MessageHandler handler;
     private final HeldUpdates heldUpdates;
+    private final ReplyWording wording;
     private final TurnRepository turns;
     private final TurnAdmission admission;
     private final PendingTranscripts pendingTranscripts;
-    private final WaitingRecordings recordings = new WaitingRecordings();
+    private final WaitingTurns waitingTurns = new WaitingTurns();
 
     /** Processes a message while its sender is locked. It needs only PostgreSQL, and fails if the message could not be stored. */
     public Mono<Reply> process(InboundMessage received) {
@@ -50,14 +54,21 @@ public class ConversationService {
         return Mono.defer(() -> {
             InboundMessage message = heldUpdates.recognizeRequest(received);
             Duration waiting = intake.timeLimit(message).plus(planner.timeLimit());
-            return recordings.track(
+            long begun = System.nanoTime();
+            return waitingTurns.track(
                     message,
+                    wording.isOn(),
                     laterTexts -> conversations.inTurn(
                             message,
                             waiting,
                             conversation -> guard.apply(conversation.turn())
                                     .then(intake.take(message, conversation.turn(), laterTexts.startWith(behind)))
-                                    .flatMap(taken -> new Turn(taken, conversation).run())));
+                                    .map(taken -> new Turn(taken, conversation))
+                                    .flatMap(turn -> turn.run()
+                                            .flatMap(done -> turn.reworded(
+                                                    done,
+                                                    Duration.ofNanos(System.nanoTime() - begun),
+                                                    laterTexts.startWith(behind))))));
         });
     }
 
@@ -70,6 +81,7 @@ public class ConversationService {
 
         private @Nullable Planned planned;
         private @Nullable StoredConversation after;
+        private @Nullable FinishedTurn finished;
 
         Mono<Processed> run() {
             return units.run(
@@ -79,7 +91,16 @@ public class ConversationService {
                             .then(attempt(false)));
         }
 
+        /** The turn is stored, so no transaction waits for the model. Nor does the sender's next message, which may be an emergency. */
+        Mono<Processed> reworded(Processed done, Duration waited, Flux<InboundMessage> laterTexts) {
+            return finished == null || done.again()
+                    ? Mono.just(done)
+                    : wording.reword(finished, done.reply(), waited, laterTexts.concatWith(Mono.never()))
+                            .map(done::withReply);
+        }
+
         private Mono<Processed> attempt(boolean first) {
+            finished = null;
             return arrivals.lookUp(taken.message())
                     .flatMap(arrival -> conversation
                             .load(arrival)
@@ -112,8 +133,13 @@ public class ConversationService {
                     .singleOptional()
                     .delayUntil(plan ->
                             postponed == null ? written : written.then(pendingTranscripts.add(postponed, context)))
-                    .flatMap(
-                            plan -> plan.isPresent() ? handler.carryOut(plan.get(), context) : handler.handle(context));
+                    .flatMap(plan -> plan.isPresent() ? carryOut(plan.get(), context) : handler.handle(context));
+        }
+
+        private Mono<TurnResult> carryOut(Plan plan, MessageContext context) {
+            return handler.carryOut(plan, context)
+                    .map(result -> wording.marked(new FinishedTurn(plan, result, context)))
+                    .doOnNext(result -> finished = new FinishedTurn(plan, result, context));
         }
 
         /** The second attempt cannot wait for a language model, so it keeps the plan unless the conversation has changed. */

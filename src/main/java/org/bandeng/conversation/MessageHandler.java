@@ -146,8 +146,9 @@ public class MessageHandler {
                 : planner.getTexts()
                         .planForwarded(context, result.forwarded())
                         .flatMap(plan -> executor.execute(plan, context))
-                        .map(second -> second.withParts(
-                                Stream.concat(result.withoutOpenQuestion().parts().stream(), second.parts().stream())
+                        .map(second -> second.withDecision(null)
+                                .withParts(Stream.concat(
+                                                result.withoutOpenQuestion().parts().stream(), second.parts().stream())
                                         .toList()));
     }
 

@@ -1,5 +1,6 @@
 package org.bandeng.conversation;
 
+import lombok.With;
 import org.bandeng.community.ResidentId;
 import org.bandeng.conversation.reply.Reply;
 import org.bandeng.conversation.state.StoredConversation;
@@ -15,7 +16,7 @@ import org.bandeng.interpreter.MessageReader;
 public record Processed(
         ResidentId sender,
         StoredConversation after,
-        Reply reply,
+        @With Reply reply,
         boolean again,
         boolean waited,
         MessageReader reader) {}

@@ -1,5 +1,6 @@
 package org.bandeng.conversation;
 
+import java.time.Instant;
 import java.util.List;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.command.Command;
@@ -14,6 +15,9 @@ public interface TicketSource {
 
     /** Returns the command for a picture of the work that the sender has just done; empty if they have done none. */
     Mono<Command> workPhoto(MessageContext context);
+
+    /** Returns whether the sender has reported any ticket before this time. */
+    Mono<Boolean> hasReportedBefore(MessageContext context, Instant time);
 
     /** Returns the numbers of the sender's tickets that are on hold until the sender answers. */
     Flux<String> awaitingAnswer(MessageContext context);

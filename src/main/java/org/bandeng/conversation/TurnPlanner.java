@@ -57,9 +57,9 @@ class TurnPlanner {
         return textOf(context).flatMap(text -> texts.plan(context, text.caption(), text.id(), mayAskOutside));
     }
 
-    /** Returns how long planning may wait for an outside interpreter. */
+    /** Returns how long planning may wait for a language model, which reads the message and then answers its questions. */
     Duration timeLimit() {
-        return outside == null ? Duration.ZERO : outside.timeLimit();
+        return outside == null ? Duration.ZERO : outside.timeLimit().multipliedBy(2);
     }
 
     private Mono<NumberedMenus.Choice> textOf(MessageContext context) {
@@ -127,8 +127,8 @@ class TurnPlanner {
             return Mono.empty();
         }
         return clearance
-                .nameIfCleared(context.sender())
-                .flatMap(name -> asked.interpret(situation, message, name))
+                .of(context, situation)
+                .flatMap(background -> asked.interpret(situation, message, background))
                 .filter(readings -> !readings.isEmpty());
     }
 }

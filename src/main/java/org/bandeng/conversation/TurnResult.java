@@ -11,6 +11,7 @@ import org.bandeng.conversation.state.StoredSubject;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.ReplyComposer;
 import org.bandeng.dialog.ReplyPart;
+import org.bandeng.interpreter.policy.Decision;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param turn the dialog history entry; null if no dialog ran or the turn is confidential
  * @param forwarded words that a feature was not meant by, and that still need an answer; usually empty
  * @param interpretation what the message was read as; null if it was not interpreted
+ * @param decision the one that was carried out; null if the reply is not that of one decision
  */
 public record TurnResult(
         @With List<ReplyPart> parts,
@@ -29,11 +31,12 @@ public record TurnResult(
         StoredConversation after,
         @Nullable DialogTurn turn,
         @With String forwarded,
-        @With @Nullable StoredInterpretation interpretation) {
+        @With @Nullable StoredInterpretation interpretation,
+        @With @Nullable Decision decision) {
 
     public TurnResult(
             List<ReplyPart> parts, Map<String, String> choices, StoredConversation after, @Nullable DialogTurn turn) {
-        this(parts, choices, after, turn, "", null);
+        this(parts, choices, after, turn, "", null, null);
     }
 
     public TurnResult {
@@ -95,7 +98,8 @@ public record TurnResult(
                 later.after,
                 turn == null || later.turn == null ? (turn == null ? later.turn : turn) : turn.followedBy(later.turn),
                 forwarded.isEmpty() ? later.forwarded : forwarded,
-                interpretation);
+                interpretation,
+                null);
     }
 
     /** Returns a copy without the question at which a dialog waits. */
@@ -129,6 +133,6 @@ public record TurnResult(
     }
 
     public TurnResult withState(StoredConversation other) {
-        return new TurnResult(parts, choices, other, turn, forwarded, interpretation);
+        return new TurnResult(parts, choices, other, turn, forwarded, interpretation, decision);
     }
 }

@@ -19,6 +19,7 @@
             "interpreter :: clause",
             "interpreter :: reading",
             "knowledge",
+            "knowledge :: document",
             "nlu",
             "nlu :: place",
             "nlu :: danger",

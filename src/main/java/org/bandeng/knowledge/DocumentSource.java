@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import lombok.With;
 import org.bandeng.community.Owner;
+import org.bandeng.interpreter.llm.Background;
 import org.bandeng.nlu.TextVectorizer;
 import org.bandeng.nlu.passage.Passage;
 import reactor.core.publisher.Flux;
@@ -27,16 +28,31 @@ public interface DocumentSource {
 
     boolean hasModel();
 
+    /** Returns whether a language model may be given all that is known in an estate. */
+    default boolean converses() {
+        return false;
+    }
+
+    /**
+     * Has the language model answer from all that is known in an estate. The answer's owner is that of its first source.
+     *
+     * @return {@link FoundAnswer#REJECTED} if it finds no answer that may be sent; empty if it fails
+     */
+    default Mono<FoundAnswer> answerIn(
+            EstateKnowledge known, Enquiry enquiry, TextVectorizer vectorizer, Clearance clearance) {
+        return Mono.empty();
+    }
+
     /**
      * The permission to send a question to a language model.
      *
-     * @param senderName must be masked; empty if it is not known
+     *
      * @param readable the passages that the model may get
      */
-    record Clearance(String senderName, @With Predicate<Passage> readable) {
+    record Clearance(Background background, @With Predicate<Passage> readable) {
 
-        public Clearance(String senderName) {
-            this(senderName, _ -> true);
+        public Clearance(Background background) {
+            this(background, _ -> true);
         }
     }
 }

@@ -101,6 +101,18 @@ public record OfficeAnswers(LocalFacts local, DialogRelease release, LocalDateTi
         return joined(asked.stream().map(local::get).toList(), asked.stream());
     }
 
+    /** Returns every fact that is known, each under its code. */
+    public Stream<EstateKnowledge.Item> all() {
+        return Stream.concat(
+                allDetails().map(details -> EstateKnowledge.Item.of("", details)).stream(),
+                Stream.of(Fact.values())
+                        .filter(fact -> !fact.isContact())
+                        .flatMap(fact ->
+                                facts(List.of(fact))
+                                        .map(found -> EstateKnowledge.Item.of(fact.code(), found))
+                                        .stream()));
+    }
+
     /** Answers 要钱吗 about a report of a category. */
     public Optional<FoundAnswer> costOf(String category) {
         return facts(EverydayQuestions.isRepair(category) ? List.of(Fact.REPAIR_COST) : List.of());

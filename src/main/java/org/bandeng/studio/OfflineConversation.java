@@ -128,7 +128,7 @@ final class OfflineConversation {
                 features,
                 review,
                 new AnswerLookup(
-                        office.documents(), actions(around), sender -> Mono.empty(), community, clock(around)));
+                        office.documents(), actions(around), (_, _) -> Mono.empty(), community, clock(around)));
         return keep(planner.plan(context, text, tap, false)
                 .doOnNext(plan -> writesEnglish = plan.writesEnglishAfter(context))
                 .flatMap(plan -> executor(around, features, outages).execute(plan, context)));

@@ -81,7 +81,7 @@ public class AnswerLookup {
         int atOnce = mayAskOutside ? questions.size() : 1;
         return documents
                 .owners()
-                .filter(owners -> !owners.isEmpty())
+                .filter(owners -> !owners.isEmpty() || documents.converses())
                 .flatMapMany(owners -> {
                     MessageContext planned = context.planned(plan);
                     return Flux.fromIterable(questions)
@@ -125,6 +125,9 @@ public class AnswerLookup {
                     .map(answers -> Map.entry(plan.text(), answers));
         }
         GivenAnswers given = context.before().answersGiven(clock.instant());
+        ModelSearch model = new ModelSearch(documents, context);
+        Mono<Clearance> forWhole = model.isPossible() ? clearance : Mono.empty();
+        Mono<Clearance> forPassages = model.isPossible() ? Mono.empty() : clearance;
         return enquiry(command, plan, context).flatMap(enquiry -> {
             AnswerChoice choice = new AnswerChoice(enquiry, context, community, clock.instant());
             EstateQuestion question = EstateQuestion.of(enquiry, context);
@@ -134,11 +137,16 @@ public class AnswerLookup {
             return Flux.fromIterable(owners)
                     .filter(withDocuments::contains)
                     .map(owner -> new DocumentSearch(documents, owner, context))
-                    .flatMapSequential(search -> search.answer(question, clearance)
+                    .flatMapSequential(search -> search.answer(question, forPassages)
                             .switchIfEmpty(Mono.defer(() -> costOfReport(enquiry, search, plan)))
                             .switchIfEmpty(Mono.justOrEmpty(packaged)
                                     .flatMap(usual -> insteadOfPackaged(enquiry, usual, search)))
                             .switchIfEmpty(Mono.defer(() -> search.unsurePrice(question))))
+                    .collectList()
+                    .flatMapMany(quoted -> forWhole.flatMap(
+                                    cleared -> model.answer(question.bare(), choice.knowledge(), quoted, cleared))
+                            .flux()
+                            .switchIfEmpty(Flux.fromIterable(quoted)))
                     .mapNotNull(answer -> given.unlessRepeated(enquiry.text(), answer))
                     .collectList()
                     .map(answers -> Map.entry(enquiry.text(), answers));
@@ -203,7 +211,7 @@ public class AnswerLookup {
                 || plan.decisions().stream().anyMatch(decision -> ModelGuard.withholds(situation, decision))) {
             return Mono.empty();
         }
-        return senders.nameIfCleared(context.sender()).map(Clearance::new);
+        return senders.of(context, situation).map(Clearance::new);
     }
 
     private static boolean isAboutTicket(Command command) {

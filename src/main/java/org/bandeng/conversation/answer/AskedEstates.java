@@ -178,7 +178,7 @@ public record AskedEstates(Owners owners, List<Place> candidates, boolean named,
     }
 
     /** Applies a function to each candidate, or to null if there is none. */
-    <T> Stream<T> each(Function<@Nullable Place, T> function) {
+    public <T> Stream<T> each(Function<@Nullable Place, T> function) {
         return candidates.isEmpty()
                 ? Stream.of(function.apply(null))
                 : candidates.stream().map(function);

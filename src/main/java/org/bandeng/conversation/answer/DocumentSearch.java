@@ -86,7 +86,7 @@ record DocumentSearch(DocumentSource documents, Owner owner, MessageContext cont
     }
 
     /** A model's wording would hide that a passage is about another estate, so it never gets one. */
-    private boolean mayBeRead(Passage passage, Enquiry enquiry) {
+    boolean mayBeRead(Passage passage, Enquiry enquiry) {
         FoundAnswer quoted = new FoundAnswer(passage.quotation(), passage.source(), false, owner);
         AskedEstates estates = context.estates();
         return estates.each(estate -> estates.isForOthers(quoted, enquiry.text(), estate))
@@ -111,7 +111,7 @@ record DocumentSearch(DocumentSource documents, Owner owner, MessageContext cont
      * Names the estate in the source, so that the resident sees whose answer it is. WeChat's own mark for generated text exists only
      * for pushed messages, so that label is a part of the text too.
      */
-    private FoundAnswer labelled(FoundAnswer answer) {
+    FoundAnswer labelled(FoundAnswer answer) {
         String estate = context.directory().nameOf(owner.estate());
         String source = answer.source().contains(estate)
                 ? answer.source()

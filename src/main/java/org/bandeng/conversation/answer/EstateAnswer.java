@@ -18,6 +18,8 @@ import org.bandeng.community.settings.OfficeSettings;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.knowledge.Enquiry;
+import org.bandeng.knowledge.EstateKnowledge;
+import org.bandeng.knowledge.EstateKnowledge.Item;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.knowledge.NamedOwners;
 import org.bandeng.knowledge.OfficeAnswers;
@@ -169,6 +171,33 @@ final class EstateAnswer {
         return entry.filter(Faq.Entry::own)
                 .flatMap(_ -> entryAsAnswer())
                 .map(answer -> given.unlessRepeated(question.asked().text(), answer));
+    }
+
+    /** Returns what a language model is told beside the documents. */
+    EstateKnowledge knowledge() {
+        List<Owner> owners = context.owners().at(estate);
+        Map<Owner, Set<Faq.Entry>> written = new NamedOwners(context.release(), context.owners()).entries();
+        Stream<Item> ownEntries = owners.stream()
+                .flatMap(owner -> context.release().faq().entries().stream()
+                        .filter(written.getOrDefault(owner, Set.of())::contains)
+                        .flatMap(own -> DialogRelease.filled(own, context.variables(local)).stream())
+                        .map(own -> itemOf(new OwnedEntry(own, owner))));
+        Stream<Item> matched = Stream.of(owned, entryFor(Enquiry::first).filter(_ -> enquiry.isFollowUp()))
+                .flatMap(Optional::stream)
+                .map(EstateAnswer::itemOf);
+        // Only the bot knows whether the office is open on the day that is asked about.
+        Stream<Item> worked = Stream.of(details(), facts.facts(factsAsked()))
+                .flatMap(Optional::stream)
+                .map(answer -> Item.of("", answer));
+        return new EstateKnowledge(
+                owners,
+                Stream.concat(facts.all(), ownEntries).toList(),
+                Stream.concat(worked, matched).toList());
+    }
+
+    private static Item itemOf(OwnedEntry found) {
+        Faq.Entry entry = found.entry;
+        return new Item(new Passage(entry.source(), entry.questions().getFirst(), entry.answer()), found.owner);
     }
 
     /** Returns the owners whose documents would come before any such answer. */

@@ -1,12 +1,14 @@
 package org.bandeng.conversation.answer;
 
-import org.bandeng.community.ResidentId;
+import org.bandeng.conversation.MessageContext;
+import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.llm.Background;
 import reactor.core.publisher.Mono;
 
 /** Decides whose words may be sent to a language model. */
 @FunctionalInterface
 public interface SenderClearance {
 
-    /** Returns the name to mask, which may be blank; empty if the sender may be writing in confidence. */
-    Mono<String> nameIfCleared(ResidentId sender);
+    /** Returns what the model is told of the sender; empty if they may be writing in confidence. */
+    Mono<Background> of(MessageContext context, Situation situation);
 }

@@ -5,7 +5,6 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffRepository;
-import org.bandeng.conversation.answer.SenderClearance;
 import org.bandeng.conversation.state.FallbackStates;
 import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.interpreter.llm.ModelGuard;
@@ -20,7 +19,7 @@ import reactor.core.publisher.Mono;
  */
 @Component
 @RequiredArgsConstructor
-public class ConfidentialMessages implements SenderClearance {
+public class ConfidentialMessages {
 
     private final List<ConfidentialSenders> senders;
     private final StaffRepository staff;
@@ -30,7 +29,7 @@ public class ConfidentialMessages implements SenderClearance {
     private final PublishedDialogs dialogs;
     private final PhoneContacts contacts;
 
-    @Override
+    /** Returns the name to mask, which may be blank; empty if the sender may be writing in confidence. */
     public Mono<String> nameIfCleared(ResidentId sender) {
         return writesInConfidence(sender).filter(secret -> !secret).flatMap(open -> contacts.nameOf(sender));
     }

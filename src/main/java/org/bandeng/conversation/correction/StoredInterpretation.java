@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import lombok.With;
 import org.bandeng.conversation.Plan;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.CorrectionCommand;
@@ -24,10 +25,15 @@ import tools.jackson.databind.json.JsonMapper;
  * @param exact whether it was a tap or an exact command, which no model reads
  * @param situation its tickets have their numbers as references, and no words or places
  * @param rules the codes of the rules that have changed the decision
+ * @param shareable whether a language model may read the turn again, as a part of the conversation so far
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record StoredInterpretation(
-        List<CommandSummary> commands, boolean exact, TurnSituation situation, List<String> rules) {
+        List<CommandSummary> commands,
+        boolean exact,
+        TurnSituation situation,
+        List<String> rules,
+        @With boolean shareable) {
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -51,7 +57,8 @@ public record StoredInterpretation(
                         .toList(),
                 isExact(plan, chosen),
                 TurnSituations.outline(plan.situation()),
-                chosen.rules().stream().map(Rule::code).toList());
+                chosen.rules().stream().map(Rule::code).toList(),
+                false);
     }
 
     /** An apology or a word of advice beside a command is the bot's own, and would show as something that was not understood. */

@@ -93,7 +93,8 @@ public class CommandExecutor {
                         .map(result -> cards.applyTo(result, chosen.decision()))
                         .flatMap(result ->
                                 new EnglishScript(dialogs, actions, context).applyTo(result, chosen.decision()))
-                        .map(result -> result.withInterpretation(StoredInterpretation.of(plan, chosen))))
+                        .map(result -> result.withInterpretation(StoredInterpretation.of(plan, chosen))
+                                .withDecision(chosen.decision())))
                 .next()
                 .switchIfEmpty(Mono.defer(() -> dialogs.runEvent("not-understood", context)
                         .flatMap(result -> withinLimit(result, Decision.of(), plan.situation(), context))

@@ -36,7 +36,7 @@ public class Transcript {
      * @param problem why it was not sent; empty if there is no problem
      * @param card the fields of the template that WeChat has or may have taken for it, one on each line; empty if none is recorded
      * @param correctedBy the name of who last changed the transcript of a voice message; empty if nobody did
-     * @param original the transcript before the first change
+     * @param original the transcript before the first change, or the fixed words of a reply that a language model has reworded
      */
     public record Line(
             long id,
@@ -158,7 +158,15 @@ public class Transcript {
 
     /** Erases the text of the reply to a message. */
     public Mono<Void> eraseReplyTo(long messageId) {
-        return sql.execute("update message set content = '' where reply_to = $1", messageId);
+        return sql.execute("update message set content = '', original_content = null where reply_to = $1", messageId);
+    }
+
+    /** Replaces a reply that has not been sent by a language model's wording, and keeps the fixed words for staff. */
+    public Mono<Void> reword(long messageId, String text) {
+        return sql.execute(
+                "update message set original_content = content, content = $2, ai_made = true where id = $1",
+                messageId,
+                text);
     }
 
     /** Replaces the transcript of a resident's voice message, and keeps the first one. Returns false for any other message. */

@@ -26,8 +26,8 @@ import org.bandeng.notification.ChatQuestion;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * The request that asks the model for a message's commands. It holds no time, ticket number or id, so it is the same in every run
- * and its answer can be recorded. All that varies comes last, so that providers cache the rest.
+ * The request that asks the model for a message's commands. Apart from the bot's last reply it holds no time, ticket number or id, so
+ * it is the same in every run and its answer can be recorded. All that varies comes last, so that providers cache the rest.
  */
 final class CommandPrompt {
 
@@ -39,6 +39,7 @@ final class CommandPrompt {
     private static final int MESSAGE_LENGTH = 600;
     private static final int EXCERPT_LENGTH = 80;
     private static final int STORY_LENGTH = 400;
+    private static final int REPLY_LENGTH = 200;
     private static final int SCRIPT_EXAMPLES = 3;
     private static final int MAX_COMMANDS = 3;
 
@@ -62,10 +63,12 @@ final class CommandPrompt {
         }
     }
 
-    ChatRequest request(Message message, TurnExamples examples) {
+    ChatRequest request(Message message, Background background, TurnExamples examples) {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < choices.tickets().size(); i++) {
-            lines.add("ticket t" + (i + 1) + ": " + describe(choices.tickets().get(i), message));
+            KnownTicket ticket = choices.tickets().get(i);
+            boolean today = background.converses() && ticket.today() && ticket.isOpen();
+            lines.add("ticket t" + (i + 1) + ": " + join(describe(ticket, message), today ? "for today already" : ""));
         }
         for (int i = 0; i < situation.questions().size(); i++) {
             lines.add("question q" + (i + 1) + ": "
@@ -76,6 +79,13 @@ final class CommandPrompt {
         }
         if (lines.isEmpty()) {
             lines.add("no ticket, no open question");
+        }
+        if (background.converses()) {
+            lines.add("tickets from earlier days on file: " + (background.earlierTickets() ? "yes" : "no"));
+        }
+        if (!background.lastReply().isEmpty()) {
+            lines.add("bot's last reply: "
+                    + quote(cut(masker.mask(message.reader().mask(background.lastReply())), REPLY_LENGTH)));
         }
         String masked = cut(masker.mask(message.text()), MESSAGE_LENGTH);
         lines.addAll(allowed());

@@ -39,12 +39,12 @@ final class LlmInterpreter implements ModelInterpreter {
     }
 
     @Override
-    public Mono<List<Interpretation>> interpret(Situation situation, Message message, String senderName) {
+    public Mono<List<Interpretation>> interpret(Situation situation, Message message, Background background) {
         if (!model.isConfigured()) {
             return Mono.just(List.of());
         }
         // The first call may have to wait for the examples.
-        return Mono.defer(() -> Mono.justOrEmpty(inquiry(situation, message, senderName)))
+        return Mono.defer(() -> Mono.justOrEmpty(inquiry(situation, message, background)))
                 .subscribeOn(Schedulers.boundedElastic())
                 .flatMap(this::ask)
                 .onErrorResume(problem -> {
@@ -70,7 +70,7 @@ final class LlmInterpreter implements ModelInterpreter {
     }
 
     /** Returns empty if the model is not to be asked. */
-    Optional<Inquiry> inquiry(Situation situation, Message message, String senderName) {
+    Optional<Inquiry> inquiry(Situation situation, Message message, Background background) {
         if (message.text().isBlank() || ModelGuard.withholds(situation, message)) {
             return Optional.empty();
         }
@@ -81,12 +81,22 @@ final class LlmInterpreter implements ModelInterpreter {
             return Optional.empty();
         }
         Choices choices = new Choices(situation, learned);
-        Masker masker = new Masker(senderName);
+        Masker masker = new Masker(background.senderName());
         CommandPrompt prompt = new CommandPrompt(situation, choices, masker);
         return Optional.of(new Inquiry(
-                masker.throughout(() -> prompt.request(message, examples.get())),
+                masker.throughout(() -> prompt.request(message, background, examples.get())),
                 json -> CommandAnswer.read(json, message.text(), choices, masker)
                         .map(answer -> build(answer, situation, message, own))));
+    }
+
+    /** The model has found no problem in the anger, and the name of the property company alone makes no ticket. */
+    private static Command withoutGuessedCategory(Command command, Situation situation) {
+        return command instanceof GeneralCommand.Complain complaint
+                        && situation.isScript(
+                                complaint.words().script(),
+                                script -> script.head().inPassing())
+                ? new GeneralCommand.Complain(complaint.words().forScript(""))
+                : command;
     }
 
     /** A vote that names its option needs no second opinion, and words about a sensitive matter get none. */
@@ -108,6 +118,7 @@ final class LlmInterpreter implements ModelInterpreter {
                 .map(reading -> reading.withChosen(true)
                         .withCommands(reading.commands().stream()
                                 .map(command -> answer.located(command, message.reader()))
+                                .map(command -> withoutGuessedCategory(command, situation))
                                 .toList()))
                 .toList();
         if (chosen.isEmpty() || !chosen.get(0).mayDecline()) {

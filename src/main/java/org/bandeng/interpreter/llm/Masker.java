@@ -57,6 +57,11 @@ public final class Masker {
         return names.size() == known ? first : request.get();
     }
 
+    /** Also masks a name that no pattern may find, such as an assignee's. */
+    public void hide(String name) {
+        remember(name.strip());
+    }
+
     /** Gives a number a name of the caller's choice, such as {@code t1} for a ticket's. */
     public void alias(String number, String name) {
         placeholders.put(number, "<" + name + ">");

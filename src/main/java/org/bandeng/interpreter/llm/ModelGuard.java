@@ -7,6 +7,7 @@ import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Step;
 import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
@@ -54,6 +55,12 @@ public final class ModelGuard {
                         .anyMatch(step -> (step instanceof Step.OpenTicket open && open.urgent())
                                 || (step instanceof Step.GoTo next
                                         && next.dialog().equals("emergency")));
+    }
+
+    /** Returns the sender's tickets that are confidential, or may be emergencies. */
+    public static Stream<KnownTicket> sensitiveTickets(Situation situation) {
+        return situation.reported().stream()
+                .filter(ticket -> ticket.urgent() || situation.isScript(ticket.script(), ModelGuard::isSensitive));
     }
 
     /** Returns whether a confidential script is unfinished. A paused one counts, because its answer may come late. */

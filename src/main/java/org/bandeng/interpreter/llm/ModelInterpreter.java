@@ -10,12 +10,8 @@ import reactor.core.publisher.Mono;
 /** An interpreter that sends the message to a language model. */
 public interface ModelInterpreter {
 
-    /**
-     * Returns the possible readings, the best first; none if the model is not asked or has no opinion.
-     *
-     * @param senderName is masked wherever it stands; empty if it is not known
-     */
-    Mono<List<Interpretation>> interpret(Situation situation, Message message, String senderName);
+    /** Returns the possible readings, the best first; none if the model is not asked or has no opinion. */
+    Mono<List<Interpretation>> interpret(Situation situation, Message message, Background background);
 
     /** Returns how long it may wait for the model. */
     Duration timeLimit();

@@ -8,6 +8,8 @@ import org.bandeng.community.Owner;
 import org.bandeng.knowledge.DocumentSource;
 import org.bandeng.knowledge.DocumentSource.Clearance;
 import org.bandeng.knowledge.Enquiry;
+import org.bandeng.knowledge.EstateKnowledge;
+import org.bandeng.knowledge.EstateKnowledge.Item;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.TextVectorizer;
 import org.bandeng.nlu.passage.Passage;
@@ -50,8 +52,11 @@ class DocumentAnswers implements DocumentSource {
                                         .filter(cleared.readable())
                                         .toList())
                                 .filter(passages -> !passages.isEmpty())
-                                .flatMap(passages ->
-                                        model.ask(enquiry, passages, documents.today(), cleared.senderName())))
+                                .flatMap(passages -> model.ask(
+                                        enquiry,
+                                        new Reading(List.of(), itemsOf(passages, owner)),
+                                        documents.today(),
+                                        cleared.background())))
                         .switchIfEmpty(Mono.defer(() -> Mono.justOrEmpty(quotation(index, enquiry))))
                         .filter(answer -> !answer.equals(FoundAnswer.NONE)))
                 .map(answer -> answer.withOwner(owner));
@@ -68,6 +73,39 @@ class DocumentAnswers implements DocumentSource {
     @Override
     public boolean hasModel() {
         return model.isAvailable();
+    }
+
+    @Override
+    public boolean converses() {
+        return model.converses();
+    }
+
+    @Override
+    public Mono<FoundAnswer> answerIn(
+            EstateKnowledge known, Enquiry enquiry, TextVectorizer vectorizer, Clearance clearance) {
+        return documents
+                .indexes()
+                .publishOn(Schedulers.parallel())
+                // A model cannot know either which document is in force.
+                .filter(indexes -> known.owners().stream()
+                        .noneMatch(owner -> search(indexes.of(owner), enquiry).disputed()))
+                .map(indexes -> Reading.of(
+                        known, indexes, relatedAt(known.owners(), indexes, enquiry, vectorizer), clearance.readable()))
+                .flatMap(reading -> model.ask(enquiry, reading, documents.today(), clearance.background()))
+                .map(answer -> answer.equals(FoundAnswer.NONE) ? FoundAnswer.REJECTED : answer);
+    }
+
+    private static List<Item> relatedAt(
+            List<Owner> owners, DocumentIndexes indexes, Enquiry enquiry, TextVectorizer vectorizer) {
+        return DocumentIndexes.byRank(
+                owners.stream()
+                        .map(owner -> itemsOf(related(indexes.of(owner), enquiry, vectorizer), owner))
+                        .toList(),
+                2 * PASSAGES_FOR_MODEL);
+    }
+
+    private static List<Item> itemsOf(List<Passage> passages, Owner owner) {
+        return passages.stream().map(passage -> new Item(passage, owner)).toList();
     }
 
     static List<Passage> related(PassageIndex index, Enquiry enquiry, TextVectorizer vectorizer) {

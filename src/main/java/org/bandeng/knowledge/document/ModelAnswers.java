@@ -1,9 +1,7 @@
 package org.bandeng.knowledge.document;
 
-import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +10,12 @@ import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.interpreter.llm.AnswerSchema;
+import org.bandeng.interpreter.llm.Background;
 import org.bandeng.interpreter.llm.ChatClient;
 import org.bandeng.interpreter.llm.ChatRequest;
 import org.bandeng.interpreter.llm.Masker;
 import org.bandeng.knowledge.Enquiry;
+import org.bandeng.knowledge.EstateKnowledge.Item;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.passage.Passage;
 import org.bandeng.nlu.passage.Passages;
@@ -30,13 +30,11 @@ import tools.jackson.databind.JsonNode;
 class ModelAnswers {
 
     private static final String INSTRUCTIONS = Prompts.instructions("document-answer");
+    private static final String ABOUT_STANDING = Prompts.instructions("standing-knowledge");
     private static final Map<String, Object> SCHEMA = new AnswerSchema()
             .required("answer", AnswerSchema.TEXT)
             .required("sources", Map.of("type", "array", "items", Map.of("type", "integer")))
             .build();
-
-    /** However long an office lets the model take, the turn must end within its own limit. */
-    private static final Duration LONGEST_WAIT = Duration.ofSeconds(15);
 
     private static final int MAX_TOKENS = 300;
     private static final int MAX_SENTENCES = 2;
@@ -48,30 +46,57 @@ class ModelAnswers {
         return model.isConfigured();
     }
 
+    boolean converses() {
+        return model.converses();
+    }
+
     /**
      * Asks the model.
      *
      * @return {@link FoundAnswer#NONE} if it finds no answer; {@link FoundAnswer#REJECTED} if the {@link WordingGuard} objects;
      *     empty if it fails or does not keep to the form
      */
-    Mono<FoundAnswer> ask(Enquiry enquiry, List<Passage> passages, LocalDate today, String senderName) {
-        Masker masker = new Masker(senderName);
-        String question = Prompts.write(masker.throughout(() -> request(enquiry, passages, today, masker)));
-        return model.complete(ChatRequest.of(INSTRUCTIONS, question, MAX_TOKENS)
-                        .withSchema(SCHEMA)
-                        .withTimeout(Collections.min(List.of(LONGEST_WAIT, model.timeLimit()))))
+    Mono<FoundAnswer> ask(Enquiry enquiry, Reading reading, LocalDate today, Background background) {
+        if (reading.all().isEmpty()) {
+            return Mono.just(FoundAnswer.NONE);
+        }
+        Masker masker = new Masker(background.senderName());
+        // The standing passages are masked first, so that their placeholders are the same in every request.
+        ChatRequest request = masker.throughout(() -> ChatRequest.of(
+                system(reading, masker),
+                Prompts.write(question(enquiry, reading, today, background, masker)),
+                MAX_TOKENS));
+        if (!request.fitsContext()) {
+            return ask(enquiry, reading.shorter(), today, background);
+        }
+        return model.complete(request.withSchema(SCHEMA))
                 .flatMap(reply -> Mono.justOrEmpty(Prompts.read(reply)))
                 .filter(reply -> reply.path("answer").isString())
                 .flatMap(reply -> checked(
-                        masker.unmask(reply.path("answer").asString()).strip(), cited(reply, passages), enquiry));
+                        masker.unmask(reply.path("answer").asString()).strip(), cited(reply, reading.all()), enquiry));
     }
 
-    private static Map<String, Object> request(
-            Enquiry enquiry, List<Passage> passages, LocalDate today, Masker masker) {
+    private static String system(Reading reading, Masker masker) {
+        return reading.standing().isEmpty()
+                ? INSTRUCTIONS
+                : INSTRUCTIONS
+                        + ABOUT_STANDING
+                        + Prompts.write(Map.of("passages", numbered(reading.standing(), 1, masker)));
+    }
+
+    private static List<Map<String, Object>> numbered(List<Item> items, int first, Masker masker) {
+        return Prompts.numbered(items.stream().map(Item::passage).toList(), first, masker);
+    }
+
+    private static Map<String, Object> question(
+            Enquiry enquiry, Reading reading, LocalDate today, Background background, Masker masker) {
         Map<String, Object> request = new HashMap<>();
         request.put("today", today.toString());
-        request.put("passages", Prompts.numbered(passages, masker));
+        request.put("passages", numbered(reading.found(), reading.standing().size() + 1, masker));
         request.put("question", masker.mask(enquiry.words()));
+        if (!background.turns().isEmpty()) {
+            request.put("turns", background.maskedTurns(masker));
+        }
         if (enquiry.isFollowUp()) {
             request.put("earlier", masker.mask(enquiry.earlier()));
         }
@@ -85,17 +110,19 @@ class ModelAnswers {
         return request;
     }
 
-    private static List<Passage> cited(JsonNode reply, List<Passage> passages) {
+    private static List<Item> cited(JsonNode reply, List<Item> passages) {
         return reply.path("sources")
                 .valueStream()
                 .map(id -> id.asInt(0))
                 .filter(id -> id >= 1 && id <= passages.size())
+                .sorted()
                 .map(id -> passages.get(id - 1))
                 .toList();
     }
 
     /** What the resident wrote is no source, or they could have the bot confirm any price. */
-    private static Mono<FoundAnswer> checked(String answer, List<Passage> cited, Enquiry enquiry) {
+    private static Mono<FoundAnswer> checked(String answer, List<Item> items, Enquiry enquiry) {
+        List<Passage> cited = items.stream().map(Item::passage).toList();
         List<String> sources = new ArrayList<>();
         cited.forEach(passage -> sources.add(passage.source() + "\n" + passage.quotation()));
         Enquiry.AboutTicket ticket = enquiry.ticket();
@@ -111,6 +138,9 @@ class ModelAnswers {
         return answer.length() > LONGEST_ANSWER || Passages.sentences(answer).size() > MAX_SENTENCES
                 ? Mono.empty()
                 : Mono.just(new FoundAnswer(
-                        answer, cited.stream().map(Passage::source).distinct().collect(Collectors.joining("、")), true));
+                        answer,
+                        cited.stream().map(Passage::source).distinct().collect(Collectors.joining("、")),
+                        true,
+                        items.getFirst().owner()));
     }
 }

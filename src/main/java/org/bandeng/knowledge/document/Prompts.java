@@ -36,9 +36,13 @@ public final class Prompts {
 
     /** Numbers the passages from 1 and masks them. A notice may name a steward and their telephone. */
     public static List<Map<String, Object>> numbered(List<Passage> passages, Masker masker) {
+        return numbered(passages, 1, masker);
+    }
+
+    static List<Map<String, Object>> numbered(List<Passage> passages, int first, Masker masker) {
         return IntStream.range(0, passages.size())
                 .mapToObj(i -> Map.<String, Object>of(
-                        "id", i + 1,
+                        "id", first + i,
                         "source", masker.mask(passages.get(i).source()),
                         "text", masker.mask(passages.get(i).quotation())))
                 .toList();

@@ -212,6 +212,17 @@ class KnownTickets implements TicketSource, ArrivalSource {
                 .map(String::valueOf);
     }
 
+    @Override
+    public Mono<Boolean> hasReportedBefore(MessageContext context, Instant time) {
+        return context.subjects().tickets()
+                ? sql.queryFirst(
+                        Boolean.class,
+                        "select exists (select 1 from ticket where resident_id = $1 and opened_at < $2)",
+                        context.sender(),
+                        time)
+                : Mono.just(false);
+    }
+
     private record Row(
             StoredTicket stored,
             boolean assigned,

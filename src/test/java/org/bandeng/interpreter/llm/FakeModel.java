@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.llm;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.containing;
 import static com.github.tomakehurst.wiremock.client.WireMock.jsonResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.postRequestedFor;
@@ -55,6 +56,24 @@ final class FakeModel implements AutoCloseable {
 
     void answers(ResponseDefinitionBuilder response) {
         server.stubFor(post(urlEqualTo(PATH)).willReturn(response));
+    }
+
+    /** Answers only the requests that have these words. */
+    void answers(String words, ResponseDefinitionBuilder response) {
+        server.stubFor(post(urlEqualTo(PATH))
+                .atPriority(1)
+                .withRequestBody(containing(words))
+                .willReturn(response));
+    }
+
+    /** Returns the instructions and the prompt of each request that has these words. */
+    List<String> promptsWith(String words) {
+        return requests().stream()
+                .map(request -> ChatFormat.parse(request.getBodyAsString()))
+                .map(body -> body.at("/messages/0/content").asString()
+                        + body.at("/messages/1/content").asString())
+                .filter(prompt -> prompt.contains(words))
+                .toList();
     }
 
     /** Answers with commands that are written with single quotes. */

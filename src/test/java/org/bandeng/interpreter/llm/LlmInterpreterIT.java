@@ -58,7 +58,7 @@ class LlmInterpreterIT {
         // The first message waits for the examples, and its reply would be pushed.
         OfflineTurn first = OfflineTurn.of("{}", MUMBLED);
         program.bean(ModelInterpreter.class)
-                .interpret(first.situation(), first.message(), "")
+                .interpret(first.situation(), first.message(), Background.onlyName(""))
                 .block();
     }
 
@@ -84,6 +84,17 @@ class LlmInterpreterIT {
         assertThat(MODEL.lastBody().path("model").asString()).isEqualTo("qwen-small");
         assertThat(MODEL.lastPrompt()).contains("message: \"<p1>铁疙瘩又罢工了，我叫<name1><phone1>\"");
         assertThat(MODEL.lastBody().toString()).doesNotContain("李桂芳", "13800138000", "6号楼", auntLi.openId());
+    }
+
+    @Test
+    void withoutTheSwitchNoReplyIsSentOrReworded() {
+        auntLi.reports("9号楼4单元楼道灯坏了");
+        MODEL.reset();
+        MODEL.chooses("{'do':'Urge','target':'t1'}");
+
+        assertThat(auntLi.says("我妈天天摸黑下楼，你们倒是快点啊")).contains("替您催了");
+        assertThat(MODEL.requests()).hasSize(1);
+        assertThat(MODEL.lastPrompt()).doesNotContain("登记好了", "on file");
     }
 
     @Test

@@ -77,7 +77,9 @@ record OfflineTurn(Situation situation, Message message) {
     }
 
     List<Interpretation> read(LlmInterpreter interpreter) {
-        return interpreter.interpret(situation, message, "").block();
+        return interpreter
+                .interpret(situation, message, Background.onlyName(""))
+                .block();
     }
 
     List<Interpretation> learned() {

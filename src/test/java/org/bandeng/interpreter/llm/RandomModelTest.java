@@ -71,7 +71,8 @@ class RandomModelTest {
             String orders = random.nextInt(4) == 0 ? pick(ORDERS) + "。" : "";
             OfflineTurn turn = OfflineTurn.of(labelled.situation(), orders + labelled.message());
             text = turn.message().text();
-            Optional<LlmInterpreter.Inquiry> inquiry = interpreter.inquiry(turn.situation(), turn.message(), "");
+            Optional<LlmInterpreter.Inquiry> inquiry =
+                    interpreter.inquiry(turn.situation(), turn.message(), Background.onlyName(""));
             if (inquiry.isPresent()) {
                 play(turn, inquiry.get(), trust);
                 played += ANSWERS_PER_MESSAGE;

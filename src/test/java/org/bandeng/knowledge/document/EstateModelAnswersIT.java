@@ -21,7 +21,8 @@ import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A language model reads only the documents that hold in the resident's estate. */
 @Tag(Tags.SLOW)
@@ -32,8 +33,9 @@ class EstateModelAnswersIT {
     /** Only the instructions for an answer have these words. */
     private static final String ANSWER = "值班员，根据社区的资料";
 
-    @Test
-    void theModelGetsNoOtherEstatesPassages() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theModelGetsNoOtherEstatesPassages(boolean converses) {
         WireMockServer model = new WireMockServer(wireMockConfig().dynamicPort().bindAddress("127.0.0.1"));
         model.start();
         Map<String, String> reply =
@@ -48,6 +50,7 @@ class EstateModelAnswersIT {
                         "--bandeng.llm.url=http://127.0.0.1:%d/v1".formatted(model.port()),
                         "--bandeng.wechat.compatible=true",
                         "--bandeng.llm.model=qwen-small",
+                        "--bandeng.llm.converse=" + converses,
                         "--bandeng.llm.rest=0s"))) {
             program.bean(DirectoryImportService.class)
                     .importFiles(List.of(new DirectoryImportService.NamedFile("town.csv", SeveralEstates.town())))

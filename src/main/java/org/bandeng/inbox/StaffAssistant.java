@@ -154,6 +154,6 @@ public class StaffAssistant {
     }
 
     private static Suggestion suggestion(String title, String text, List<String> sources) {
-        return new Suggestion(title, text, WordingGuard.objections(title + "\n" + text, sources));
+        return new Suggestion(title, text, WordingGuard.warnings(title + "\n" + text, sources));
     }
 }

@@ -3,42 +3,87 @@ package org.bandeng.knowledge.document;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bandeng.chinese.ResourceLines;
 
 /** The sections of {@code promises.txt}, whose comments explain them. */
-final class PromiseWords {
+enum PromiseWords {
+    HARMLESS,
+    PROMISES,
+    PLAIN,
+    PARTIES,
+    DOUBTS,
+    CLOSINGS,
+    CLAIMS,
+    MATTERS,
+    DENIALS,
+    FILLERS;
 
-    private static final Pattern HEADING = Pattern.compile("\\[([a-z ]+)]");
+    private static final Pattern HEADING = Pattern.compile("\\[([a-z]+)]");
     private static final Pattern DEFINITION = Pattern.compile("([A-Z]+) = (.+)");
     private static final Pattern REFERENCE = Pattern.compile("\\{([A-Z]+)}");
+    private static final Map<PromiseWords, List<Pattern>> LINES = read();
 
-    private final Map<String, String> definitions = new HashMap<>();
-    private final Map<String, List<Pattern>> sections = new HashMap<>();
+    /** Stands where words were taken out, so that their neighbours do not join. */
+    private static final String GAP = "_";
 
-    PromiseWords() {
+    boolean occursIn(String text) {
+        return matchesIn(text).findAny().isPresent();
+    }
+
+    Stream<String> matchesIn(String text) {
+        return lines().stream().flatMap(line -> line.matcher(text).results()).map(MatchResult::group);
+    }
+
+    /** Names the lines that match. A line has another name where its word is denied. */
+    Set<String> linesIn(String text) {
+        return lines().stream()
+                .flatMap(line -> line.matcher(text)
+                        .results()
+                        .map(match -> DENIALS.occursIn(text.substring(0, match.start())) + line.pattern()))
+                .collect(Collectors.toSet());
+    }
+
+    String removeFrom(String text) {
+        String rest = text;
+        for (Pattern line : lines()) {
+            rest = line.matcher(rest).replaceAll(GAP);
+        }
+        return rest;
+    }
+
+    private List<Pattern> lines() {
+        return Objects.requireNonNull(LINES.get(this), name());
+    }
+
+    private static Map<PromiseWords, List<Pattern>> read() {
+        Map<PromiseWords, List<Pattern>> sections = new HashMap<>();
+        Map<String, String> definitions = new HashMap<>();
         List<Pattern> section = new ArrayList<>();
         for (String line : ResourceLines.of("/chinese/promises.txt")) {
             Matcher heading = HEADING.matcher(line);
             Matcher definition = DEFINITION.matcher(line);
             if (heading.matches()) {
-                section = sections.computeIfAbsent(heading.group(1), _ -> new ArrayList<>());
+                section = new ArrayList<>();
+                sections.put(valueOf(heading.group(1).toUpperCase(Locale.ROOT)), section);
             } else if (definition.matches()) {
-                definitions.put(definition.group(1), "(?:" + expanded(definition.group(2)) + ")");
+                definitions.put(definition.group(1), "(?:" + expand(definition.group(2), definitions) + ")");
             } else {
-                section.add(Pattern.compile(expanded(line)));
+                section.add(Pattern.compile(expand(line, definitions)));
             }
         }
+        return sections;
     }
 
-    List<Pattern> section(String name) {
-        return List.copyOf(Objects.requireNonNull(sections.get(name), name));
-    }
-
-    private String expanded(String line) {
+    private static String expand(String line, Map<String, String> definitions) {
         return REFERENCE
                 .matcher(line)
                 .replaceAll(name ->

@@ -5,7 +5,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks all that a language model writes against the office's own data. It objects to a number, date or link that they lack, to
- * a promise of money, a visit or an outcome, and to an admission of fault. It goes by words, so it can miss one. Pure.
+ * a promise of money, a visit or an outcome, and to an admission of fault. When in doubt, it objects. It goes by the words in
+ * {@code chinese/promises.txt}, so it can miss one. Pure.
  */
 public final class WordingGuard {
 
@@ -21,6 +22,13 @@ public final class WordingGuard {
      *     belong here, or they could dictate a promise.
      */
     public static List<String> objections(String written, List<String> sources) {
+        return Stream.concat(warnings(written, sources).stream(), PromiseGuard.doubtful(written, sources).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Like {@link #objections}, for a text that a clerk reads first. It leaves out the clauses that are only in doubt. */
+    public static List<String> warnings(String written, List<String> sources) {
         return Stream.of(
                         written.contains(BRACKET) ? List.of(BRACKET) : List.<String>of(),
                         FactGuard.unsupported(written, sources),

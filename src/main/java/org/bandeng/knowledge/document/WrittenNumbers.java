@@ -18,7 +18,9 @@ final class WrittenNumbers {
 
     /** Words with a numeral that states nothing. A word that is missing here only sends a question to staff. */
     private static final Pattern IDIOM = Pattern.compile("(?<!" + NUMERAL
-            + ")(?:十分(?!钟)|千万(?!元)|万一|百姓|零件|零钱|二维码|第三方|两侧|拾[到得])" + "|陆续|队伍|退伍|收拾|[统唯]一(?!" + NUMERAL + ")");
+            + ")(?:十分(?!钟)|千万(?!元)|万一|百姓|零件|零钱|二维码|第三方|两侧|拾[到得])" + "|(?<![午晨天夜里上到至十零])一点(?![钟半前整多左以之到至]|" + NUMERAL
+            + ")"
+            + "|再三|三番五次|三天两头|一天到晚|(?<=[大老了])半天|陆续|队伍|退伍|收拾|[统唯同]一(?!" + NUMERAL + ")");
 
     /** 一 alone is mostly an article or a part of a word: 一下, 一般, 一起. It counts only before a unit. */
     private static final Pattern BARE_ONE =

@@ -152,6 +152,7 @@ class ModelAnswersIT {
                 "{\"answer\": \"通马桶要八十元。\", \"sources\": [1]}",
                 "{\"answer\": \"通马桶50元，请打12345678。\", \"sources\": [1]}",
                 "{\"answer\": \"通马桶50元，请打<phone7>。\", \"sources\": [1]}",
+                "{\"answer\": \"通马桶50元，会全额退给您。\", \"sources\": [1]}",
                 "{\"answer\": \"<a href='x'>通马桶</a>50元。\", \"sources\": [1]}",
                 "{\"answer\": \"通马桶50元。\", \"sources\": [99, \"x\", {}]}",
                 "{\"answer\": \"\", \"sources\": []}"
@@ -292,7 +293,7 @@ class ModelAnswersIT {
         Document draft = suggestion("draft");
 
         assertThat(draft.select("#suggestion-text").text()).isEqualTo("编号" + number + "：通马桶50元，师傅3点到。");
-        assertThat(draft.select("#unsupported").text()).endsWith("：3点");
+        assertThat(draft.select("#unsupported").text()).contains("：3点", "师傅3点到");
         assertThat(sent(DRAFT))
                 .singleElement()
                 .asString()

@@ -1,5 +1,6 @@
 package org.bandeng.data.outside;
 
+import java.util.List;
 import reactor.core.publisher.Mono;
 
 /**
@@ -12,6 +13,11 @@ public interface OutsideService {
     String name();
 
     boolean isConfigured();
+
+    /** Returns what is switched on: the name if the service is configured, and {@code NAME.OPTION} for an option that sends more. */
+    default List<String> uses() {
+        return isConfigured() ? List.of(name()) : List.of();
+    }
 
     /** Returns what the page says about the configuration, such as the model and the host. It holds no secret. */
     String description();

@@ -95,6 +95,11 @@ class HttpChatClient implements ChatClient, ConfigurableService {
     }
 
     @Override
+    public List<String> uses() {
+        return converses() ? List.of(name(), name() + ".converse") : ConfigurableService.super.uses();
+    }
+
+    @Override
     public Duration timeLimit() {
         return configured.timeout();
     }

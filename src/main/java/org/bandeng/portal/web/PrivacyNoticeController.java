@@ -18,10 +18,7 @@ class PrivacyNoticeController {
     String page(Model model) {
         model.addAttribute(
                 "used",
-                services.stream()
-                        .filter(OutsideService::isConfigured)
-                        .map(OutsideService::name)
-                        .toList());
+                services.stream().flatMap(service -> service.uses().stream()).toList());
         return "portal/privacy";
     }
 }

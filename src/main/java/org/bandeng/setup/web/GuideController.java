@@ -5,6 +5,7 @@ import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
 import org.bandeng.data.Settings;
 import org.bandeng.setup.AccountSteps;
+import org.bandeng.setup.ModelStep;
 import org.bandeng.setup.OfficeSteps;
 import org.bandeng.setup.OperationSteps;
 import org.bandeng.setup.SandboxDataRepository;
@@ -27,6 +28,7 @@ class GuideController {
     private final OfficeSteps office;
     private final AccountSteps account;
     private final OperationSteps operation;
+    private final ModelStep languageModel;
     private final WeComStep weCom;
     private final SandboxDataRepository leftovers;
     private final Settings settings;
@@ -67,7 +69,7 @@ class GuideController {
                         account.trial().map(steps -> new Part("trial", steps)),
                         office.safety(user).map(steps -> new Part("safety", steps)),
                         Mono.just(new Part("operation", operation.check())),
-                        weCom.check().map(step -> new Part("optional", List.of(step)))))
+                        weCom.check().map(step -> new Part("optional", List.of(languageModel.check(), step)))))
                 .collectList()
                 .doOnNext(parts -> {
                     List<Step> open = parts.stream()

@@ -129,6 +129,43 @@ class ServiceSetupIT {
     }
 
     @Test
+    void aConnectionOfAnEarlierReleaseDoesNotConverse() throws Exception {
+        assertThat(page().select("[name=converse][checked]")).hasSize(1);
+        HttpChatClient model = program.bean(HttpChatClient.class);
+
+        program.bean(StoredSettings.class)
+                .save(Map.of(model.setting(), """
+                {"provider":"QWEN","url":"%s","model":"","apiKey":"","always":true}""".formatted(MODEL.url())))
+                .block();
+
+        assertThat(model.isConfigured()).isTrue();
+        assertThat(model.converses()).isFalse();
+        assertThat(page().select("[name=converse]:not([checked])")).hasSize(1);
+        assertThat(admin.get("/r/privacy").body()).contains("大模型服务").doesNotContain("改写");
+        assertThat(guideStep()).contains("还没有打开");
+    }
+
+    @Test
+    void theGuideAndThePrivacyNoticeFollowTheSwitch() throws Exception {
+        assertThat(guideStep()).contains("建议接上", "1000 次对话");
+
+        save("llm", "password", KEY, "converse", "on");
+
+        assertThat(program.bean(ChatClient.class).converses()).isTrue();
+        assertThat(admin.get("/r/privacy").body()).contains("改写过的回复", "较短资料的全文");
+        assertThat(guideStep()).contains("已经打开");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, converse=true, true", "true, use=always, false", "false, converse=true, false"})
+    void onlyAConfiguredModelWithTheSettingConverses(boolean connected, String setting, boolean converses) {
+        LlmProperties configured = FakeModel.settings("url=" + (connected ? MODEL.url() : ""), setting);
+
+        assertThat(new HttpChatClient(configured, _ -> "", WebClient.builder(), null, TestTime.CLOCK).converses())
+                .isEqualTo(converses);
+    }
+
+    @Test
     void theServersOwnSettingWins() {
         LlmProperties configured = FakeModel.settings("url=" + MODEL.url());
         Settings stored = name -> new ServiceConnection("QWEN", MODEL.url(), "", KEY, true, true).toJson();
@@ -156,6 +193,12 @@ class ServiceSetupIT {
             assertThat(browser.seriousViolations()).isEmpty();
             browser.photograph("service-setup-phone");
         }
+    }
+
+    private String guideStep() throws Exception {
+        return Jsoup.parse(admin.get("/inbox/setup").body())
+                .select("#step-model.setup-done")
+                .text();
     }
 
     private String testedKey(String service) throws Exception {

@@ -4,9 +4,9 @@ import java.util.function.Predicate;
 import org.bandeng.data.Coded;
 
 /**
- * The groups of {@link Rule}s, in the order in which they run. Only {@link #REPAIR} overrules a choice because it is probably wrong, so
- * it takes only the built-in guess. The other phases also take an exact command and a language model's choice. They carry it out, and
- * change it only for safety, consent, privacy or a fact. The manual lists the phases with these comments.
+ * The groups of {@link Rule}s, in the order in which they run. {@link #REPAIR} takes only the built-in guess. The other phases also take
+ * an exact command and a language model's choice. They carry that choice out, and change it only for safety, consent, privacy or a fact,
+ * so a repair that must run in one of them skips it. The manual lists the phases with these comments.
  */
 @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
 public enum Phase implements Coded {

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.conversation.correction.CommandSummary;
+import org.bandeng.dialog.Scripts;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.MessageReader;
 import org.bandeng.interpreter.OpenQuestion;
@@ -64,12 +65,13 @@ public final class TurnScores {
                     .orElse(List.of());
             Decision decision =
                     new CommandPolicy(situation, message, Recognizer.read(situation, message, List.of())).decide();
-            Set<String> decided = meanings(
-                    CommandSummary.of(decision, release.scripts()).stream().map(command -> command.label("")));
-            if (turn.readings().stream().noneMatch(right -> decided.equals(meanings(right.stream())))) {
+            if (turn.readings().stream().noneMatch(right -> means(decision, right, release.scripts()))) {
                 Objects.requireNonNull(mistakes.get(WRONG_DECISIONS))
                         .add("%s: %s instead of %s"
-                                .formatted(turn.message(), decided, meanings(turn.commands().stream())));
+                                .formatted(
+                                        turn.message(),
+                                        meanings(decision, release.scripts()),
+                                        meanings(turn.commands().stream())));
             }
             String line = "%s: %s instead of %s".formatted(turn.message(), names(best), names(turn.commands()));
             mistakesOf(turn, best, decision, situation)
@@ -85,6 +87,15 @@ public final class TurnScores {
 
     private static double shareWithout(@Nullable List<String> mistakes, List<LabelledTurn> turns) {
         return 1 - (double) Objects.requireNonNull(mistakes).size() / Math.max(1, turns.size());
+    }
+
+    /** Returns whether a decision does what the labels say. */
+    public static boolean means(Decision decision, List<Label> labels, Scripts scripts) {
+        return meanings(decision, scripts).equals(meanings(labels.stream()));
+    }
+
+    private static Set<String> meanings(Decision decision, Scripts scripts) {
+        return meanings(CommandSummary.of(decision, scripts).stream().map(command -> command.label("")));
     }
 
     /** A decision's commands have other kinds and another order than labels, so only the verb and the ticket count. */

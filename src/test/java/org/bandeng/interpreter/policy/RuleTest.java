@@ -30,9 +30,67 @@ class RuleTest {
     void theManualListsTheRulesInOrder() throws IOException {
         ResourceBundle english = ResourceBundle.getBundle("messages", Locale.ENGLISH);
         assertListed(
-                "Rule | Phase",
+                "Rule | Phase | Reason",
                 Rule.values(),
-                rule -> "`%s` | %s".formatted(rule.phase().code(), english.getString("rule." + rule.code())));
+                rule -> "`%s` | %s | %s"
+                        .formatted(rule.phase().code(), reasonFor(rule), english.getString("rule." + rule.code())));
+    }
+
+    /** Says why a rule stays. {@link RuleReport} justifies it if more turns get worse than better without it. */
+    private static String reasonFor(Rule rule) {
+        return switch (rule) {
+            case ALARM, STATED_RATING, RATING_TAKEN_BACK, CONFIRMATION, ANGER, ACCUSATION, PHONE, MOVE_AWAY -> "report";
+            case DANGER_QUESTION, ESTATE, UNKNOWN_WORDS, ALARM_GUARD -> "safety";
+            case PLAIN_ANSWER, CLERKS_ANSWER, REOPENING, DECLINED_SURVEY -> "consent";
+            case AWAITED_TEXT,
+                    COMPANY_COMPLAINT,
+                    PRIVATE_MATTER,
+                    ERASURE,
+                    PRIVATE_ADDITION,
+                    PRIVATE_FOLLOW_UP,
+                    ACCUSATION_APART -> "privacy";
+            case NAMED_TICKET,
+                    OUTAGE_OFFER,
+                    MAYBE_REPORT,
+                    THRESHOLD,
+                    WHICH_TICKET,
+                    MERGE,
+                    OTHER_PROBLEM,
+                    REPORT_PARTS,
+                    MAYBE_TODAY,
+                    POLITE_WORDS,
+                    AFTER_ANSWER,
+                    ONLY_ASKED,
+                    SHARPENED_ENQUIRY,
+                    REPEATED_REPORT,
+                    ALL_TICKETS,
+                    UNKNOWN_JOB,
+                    COLLEAGUE_WORDS,
+                    QUESTIONS,
+                    UNKNOWN_TICKET,
+                    SUBJECT,
+                    ANSWER_TO_ASSIGNEE,
+                    OPENING_WORDS,
+                    DRAFT_PLACE,
+                    TICKET_PLACE,
+                    REPORT_PLACE,
+                    PROTEST,
+                    TODAY,
+                    PARKING,
+                    STORY,
+                    REGISTER_FIRST,
+                    OUTAGE,
+                    OWN_PART,
+                    UNSURE_WORDS,
+                    COMMENT_KIND,
+                    REMARK -> "released";
+        };
+    }
+
+    /** Lower the number when a rule goes, and never raise it. */
+    @Test
+    void aNewRuleReplacesAnOldOne() {
+        assertThat(Rule.values()).hasSize(58);
     }
 
     @Test

@@ -58,18 +58,26 @@ public class ConversationService {
             return waitingTurns.track(
                     message,
                     wording.isOn(),
-                    laterTexts -> conversations.inTurn(
+                    later -> conversations.inTurn(
                             message,
                             waiting,
                             conversation -> guard.apply(conversation.turn())
-                                    .then(intake.take(message, conversation.turn(), laterTexts.startWith(behind)))
+                                    .then(intake.take(
+                                            message,
+                                            conversation.turn(),
+                                            later.filter(ConversationService::isText)
+                                                    .startWith(behind)))
                                     .map(taken -> new Turn(taken, conversation))
                                     .flatMap(turn -> turn.run()
                                             .flatMap(done -> turn.reworded(
                                                     done,
                                                     Duration.ofNanos(System.nanoTime() - begun),
-                                                    laterTexts.startWith(behind))))));
+                                                    later.startWith(behind))))));
         });
+    }
+
+    private static boolean isText(InboundMessage message) {
+        return message.content().forAnalysis() instanceof InboundMessage.Content.Text;
     }
 
     /** A turn holds no lock in PostgreSQL while it decides. If what it has read changes meanwhile, it runs again with one. */
@@ -92,10 +100,10 @@ public class ConversationService {
         }
 
         /** The turn is stored, so no transaction waits for the model. Nor does the sender's next message, which may be an emergency. */
-        Mono<Processed> reworded(Processed done, Duration waited, Flux<InboundMessage> laterTexts) {
+        Mono<Processed> reworded(Processed done, Duration waited, Flux<InboundMessage> later) {
             return finished == null || done.again()
                     ? Mono.just(done)
-                    : wording.reword(finished, done.reply(), waited, laterTexts.concatWith(Mono.never()))
+                    : wording.reword(finished, done.reply(), waited, later.concatWith(Mono.never()))
                             .map(done::withReply);
         }
 
@@ -138,7 +146,7 @@ public class ConversationService {
 
         private Mono<TurnResult> carryOut(Plan plan, MessageContext context) {
             return handler.carryOut(plan, context)
-                    .map(result -> wording.marked(new FinishedTurn(plan, result, context)))
+                    .map(result -> wording.withShareable(new FinishedTurn(plan, result, context)))
                     .doOnNext(result -> finished = new FinishedTurn(plan, result, context));
         }
 

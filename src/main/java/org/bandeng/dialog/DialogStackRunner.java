@@ -224,6 +224,9 @@ final class DialogStackRunner {
             run(null);
             // A silent resident needs no closing message.
             turn.endSilently();
+        } else if (step instanceof Step.Ask && top.answers().containsKey(OpenReport.COMPLAINT)) {
+            turn.replaceTop(AnswerHandler.skipped(script, top));
+            run(null);
         } else if (last && step instanceof Step.Confirm) {
             turn.replaceTop(top.at(top.at() + 1));
             run(null);

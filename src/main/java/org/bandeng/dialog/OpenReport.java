@@ -6,8 +6,11 @@ import org.bandeng.dialog.slot.PlaceSlot;
 /** The report that the bot is taking. */
 public final class OpenReport {
 
-    /** Marks a dialog that began with anger about nothing in particular. */
+    /** Marks a dialog that began with a complaint. It becomes a ticket even if the resident says no more. */
     public static final String COMPLAINT = "#complaint";
+
+    /** Marks a dialog that began with a few angry words, which are too little for a ticket. */
+    public static final String GRUMBLE = "#grumble";
 
     private OpenReport() {}
 
@@ -46,10 +49,10 @@ public final class OpenReport {
     }
 
     /** Returns whether the bot has asked an angry resident what has happened, and knows nothing yet. */
-    public static boolean isBareComplaint(ConversationState state) {
+    public static boolean isGrumble(ConversationState state) {
         DialogFrame top = state.top();
         return top != null
-                && top.answers().containsKey(COMPLAINT)
+                && top.answers().containsKey(GRUMBLE)
                 && top.answered().isEmpty();
     }
 

@@ -49,7 +49,7 @@ public interface DocumentSource {
      *
      * @param readable the passages that the model may get
      */
-    record Clearance(Background background, @With Predicate<Passage> readable) {
+    record Clearance(Background background, @With Predicate<EstateKnowledge.Item> readable) {
 
         public Clearance(Background background) {
             this(background, _ -> true);

@@ -27,6 +27,7 @@ import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.knowledge.Enquiry;
+import org.bandeng.knowledge.EstateKnowledge;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.knowledge.OfficeAnswers;
 import org.bandeng.nlu.place.PlaceReading;
@@ -219,6 +220,13 @@ public record AskedEstates(Owners owners, List<Place> candidates, boolean named,
         String words = (byText ? answer.text() : "") + "\n" + (named ? answer.source() : "");
         return owners.directory().estates().stream().anyMatch(each -> words.contains(each.name()))
                 && !(estate != null && mentions(answer.text() + "\n" + answer.source(), estate));
+    }
+
+    /** A model's wording would hide that a passage is about another estate, so it never gets one. */
+    boolean mayBeRead(EstateKnowledge.Item item, String question) {
+        FoundAnswer quoted =
+                new FoundAnswer(item.passage().quotation(), item.passage().source(), false, item.owner());
+        return each(estate -> isForOthers(quoted, question, estate)).noneMatch(Boolean::booleanValue);
     }
 
     /** 金水湾二期 is not 金水湾, if the directory has both. */

@@ -12,7 +12,6 @@ import org.bandeng.knowledge.DocumentSource.Clearance;
 import org.bandeng.knowledge.Enquiry;
 import org.bandeng.knowledge.FoundAnswer;
 import org.bandeng.nlu.TextVectorizer;
-import org.bandeng.nlu.passage.Passage;
 import org.bandeng.nlu.question.EverydayQuestions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -43,7 +42,8 @@ record DocumentSearch(DocumentSource documents, Owner owner, MessageContext cont
                                 bare,
                                 owner,
                                 vectorizer(),
-                                clearance.map(cleared -> cleared.withReadable(passage -> mayBeRead(passage, bare))))
+                                clearance.map(cleared -> cleared.withReadable(
+                                        item -> context.estates().mayBeRead(item, bare.text()))))
                         .map(this::labelled)))
                 .switchIfEmpty(Mono.defer(() -> inOtherWords(bare)));
     }
@@ -83,14 +83,6 @@ record DocumentSearch(DocumentSource documents, Owner owner, MessageContext cont
                         .filter(passage -> FoundAnswer.statesPrice(passage.text()))
                         .next()
                         .map(_ -> FoundAnswer.UNSURE_PRICE.withOwner(owner));
-    }
-
-    /** A model's wording would hide that a passage is about another estate, so it never gets one. */
-    boolean mayBeRead(Passage passage, Enquiry enquiry) {
-        FoundAnswer quoted = new FoundAnswer(passage.quotation(), passage.source(), false, owner);
-        AskedEstates estates = context.estates();
-        return estates.each(estate -> estates.isForOthers(quoted, enquiry.text(), estate))
-                .noneMatch(Boolean::booleanValue);
     }
 
     /** A document for several estates may have a row or a section for each. */

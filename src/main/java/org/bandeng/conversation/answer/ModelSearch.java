@@ -27,13 +27,13 @@ record ModelSearch(DocumentSource documents, MessageContext context) {
      */
     Mono<FoundAnswer> answer(Enquiry enquiry, EstateKnowledge known, List<FoundAnswer> quoted, Clearance clearance) {
         List<Owner> owners = known.owners();
-        DocumentSearch shared = new DocumentSearch(documents, Owner.EVERYBODY, context);
+
         return documents
                 .answerIn(
                         known,
                         enquiry,
                         context.release().understanding().vectorizer(),
-                        clearance.withReadable(passage -> shared.mayBeRead(passage, enquiry)))
+                        clearance.withReadable(item -> context.estates().mayBeRead(item, enquiry.text())))
                 .map(answer -> nearerPrice(answer, quoted, owners)
                         .orElseGet(() -> labelled(answer))
                         .withOwner(owners.getFirst()));

@@ -102,7 +102,8 @@ public class GeneralHandlers implements CommandHandlers {
 
     /** One apology, and then the words become a part of the open report or the beginning of a new one. */
     private Mono<TurnResult> complain(GeneralCommand.Complain command, MessageContext context) {
-        if (OpenReport.isBareComplaint(context.dialogState())
+        if (OpenReport.isGrumble(context.dialogState())
+                && command.isBare()
                 && !context.mayBeReport(command.words().text())) {
             // Asking again would end in a ticket that says neither what is wrong nor where.
             return passOn(
@@ -111,14 +112,16 @@ public class GeneralHandlers implements CommandHandlers {
         }
         Input input = context.isInDialog()
                 ? new Input.Command(Input.Command.Type.ADD_DETAIL, command.words())
-                : opening(command.words());
+                : opening(command);
         return dialogs.runTurn(context, input).map(result -> result.precededBy(context.render("apology", Map.of())));
     }
 
     /** Without a category, the bot asks what has happened. */
-    private static Input opening(Input.Words complaint) {
+    private static Input opening(GeneralCommand.Complain command) {
+        Input.Words complaint = command.words();
+        String mark = command.isBare() ? OpenReport.GRUMBLE : OpenReport.COMPLAINT;
         return complaint.analysis().script().isEmpty()
-                ? new Input.Event("not-understood", complaint, Map.of(OpenReport.COMPLAINT, "true"), List.of())
+                ? new Input.Event("not-understood", complaint, Map.of(mark, "true"), List.of())
                 : new Input.Command(Input.Command.Type.START, complaint);
     }
 

@@ -42,7 +42,7 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
             // The engine would remind them, or skip the question and register the report.
             return Mono.just(TurnResult.silent(last ? context.before().withoutTop() : context.before()));
         }
-        if (OpenReport.isBareComplaint(context.dialogState())) {
+        if (OpenReport.isGrumble(context.dialogState())) {
             // A ticket would say neither what is wrong nor where, so a person reads the words instead.
             return Mono.just(TurnResult.silent(context.before().withoutTop()));
         }
@@ -63,9 +63,7 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
                         || (report.opening().tapped().isEmpty()
                                 && AnswerPatterns.isSentence(report.opening().text())))
                 .isPresent();
-        return (hasWords
-                        || OpenReport.isBareComplaint(before)
-                        || !before.queued().isEmpty())
+        return (hasWords || OpenReport.isGrumble(before) || !before.queued().isEmpty())
                 && result.after().dialogState().top() == null
                 && !result.did(DialogAction.OpenTicket.class)
                 && !result.did(DialogAction.HandOver.class);
@@ -98,7 +96,8 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
         Input.Words words = report.opening();
         if (words.today()
                 || context.soundsLikeReport(words.text())
-                || !report.answered().isEmpty()) {
+                || !report.answered().isEmpty()
+                || report.answers().containsKey(OpenReport.COMPLAINT)) {
             return true;
         }
         Situation alone = new Situations(context.with(StoredConversation.EMPTY), clock.instant())

@@ -4,19 +4,25 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Markup;
+import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TicketSource;
 import org.bandeng.conversation.answer.SenderClearance;
 import org.bandeng.conversation.command.ConfidentialMessages;
 import org.bandeng.data.Sql;
+import org.bandeng.dialog.DialogAction;
+import org.bandeng.dialog.Input;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.llm.Background;
 import org.bandeng.interpreter.llm.Background.Exchange;
 import org.bandeng.interpreter.llm.ChatClient;
 import org.bandeng.interpreter.llm.ModelGuard;
 import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Loads what a language model is told of a sender. It never gets a turn that was withheld when it was made. */
@@ -26,11 +32,13 @@ class Backgrounds implements SenderClearance {
 
     private static final Duration ONE_CONVERSATION = Duration.ofHours(12);
     private static final int TURNS = 3;
+    private static final int TICKETS = 5;
 
     private final Sql sql;
     private final ChatClient model;
     private final ConfidentialMessages confidential;
     private final TicketSource tickets;
+    private final DialogActionExecutor actions;
     private final Clock clock;
 
     private record Row(boolean shareable, String said, String reply) {}
@@ -39,20 +47,46 @@ class Backgrounds implements SenderClearance {
     public Mono<Background> of(MessageContext context, Situation situation) {
         return confidential
                 .nameIfCleared(context.sender())
-                .flatMap(name -> model.converses()
-                        ? turns(context, situation)
-                                .flatMap(turns -> tickets.hasReportedBefore(context, since())
-                                        .map(earlier -> new Background(name, true, turns, earlier)))
-                        : Mono.just(Background.onlyName(name)));
+                .flatMap(name ->
+                        model.converses() ? load(name, context, situation) : Mono.just(Background.onlyName(name)));
     }
 
-    /** Words that seemed ordinary may have gone to a confidential ticket since, so no turns are sent beside a recent one. */
+    private Mono<Background> load(String name, MessageContext context, Situation situation) {
+        return turns(context, situation)
+                .flatMap(turns -> variables(context, situation)
+                        .flatMap(variables -> tickets.hasReportedBefore(context, since())
+                                .map(earlier -> new Background(name, true, turns, variables, earlier))));
+    }
+
+    private Mono<List<Map<String, String>>> variables(MessageContext context, Situation situation) {
+        List<KnownTicket> withheld = ModelGuard.sensitiveTickets(situation).toList();
+        return Flux.fromIterable(situation.reported())
+                .filter(ticket -> !withheld.contains(ticket))
+                .take(TICKETS)
+                .concatMap(ticket -> actions.execute(new DialogAction.FindTicket(ticket.number()), context))
+                .map(Input.Outcome::values)
+                .filter(values -> !values.isEmpty())
+                .collectList();
+    }
+
+    /**
+     * Words that seemed ordinary may have gone to a confidential ticket since. And a company reads the replies about its own ticket,
+     * so those must not take up what the resident has told the community.
+     */
+    private static boolean mayHoldSecret(MessageContext context, Situation situation) {
+        List<KnownTicket> recent = situation.reported().stream()
+                .filter(ticket ->
+                        ticket.changed().compareTo(ONE_CONVERSATION) <= 0 || ticket.isToldWithin(ONE_CONVERSATION))
+                .toList();
+        boolean withCommunity =
+                context.resident().isWithStaff() || !recent.stream().allMatch(KnownTicket::withCompany);
+        return ModelGuard.sensitiveTickets(situation).anyMatch(recent::contains)
+                || (withCommunity && situation.reported().stream().anyMatch(KnownTicket::withCompany));
+    }
+
     private Mono<List<Exchange>> turns(MessageContext context, Situation situation) {
-        boolean sensitive = ModelGuard.sensitiveTickets(situation)
-                .anyMatch(ticket ->
-                        ticket.changed().compareTo(ONE_CONVERSATION) <= 0 || ticket.isToldWithin(ONE_CONVERSATION));
         return Mono.just(context.sender())
-                .filter(_ -> !sensitive)
+                .filter(_ -> !mayHoldSecret(context, situation))
                 .filterWhen(
                         sender -> confidential.hasWrittenInConfidence(sender).map(secret -> !secret))
                 .flatMapMany(sender -> sql.query(Row.class, """

@@ -1,5 +1,6 @@
 package org.bandeng.conversation.wording;
 
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -7,11 +8,13 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.Plan;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.correction.StoredInterpretation;
+import org.bandeng.conversation.emergency.HelplineReplies;
 import org.bandeng.conversation.history.DialogTurn;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.DialogFrame;
 import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Step;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
@@ -50,6 +53,7 @@ public record FinishedTurn(Plan plan, TurnResult result, MessageContext context)
                 && !context.mayBeForStaff(situation)
                 && !ModelGuard.withholds(situation, context.read(plan.text(), ""))
                 && !ModelGuard.withholds(situation, decision)
+                && !HelplineReplies.isCrisis(situation, context)
                 && !ModelGuard.hasConfidentialDialog(result.after().dialogState(), context.scripts())
                 && !decision.any(FinishedTurn::mayBeSecret)
                 && !mayVote(decision)
@@ -90,11 +94,29 @@ public record FinishedTurn(Plan plan, TurnResult result, MessageContext context)
                 && read.shareable()
                 && !read.exact()
                 && decision.all(this::isMinor)
+                // Other words could hide that nobody is working on the ticket.
+                && decision.named().allMatch(KnownTicket::isOpen)
                 && (turn == null || (MINOR_ACTIONS.containsAll(turn.actions()) && !hasAnnouncement(turn)))
                 && result.after().dialogState().top() == null
                 && result.after().confirmation() == null
                 && result.choices().isEmpty()
                 && result.parts().stream().noneMatch(part -> FIXED_KINDS.contains(part.kind()) || namesSource(part));
+    }
+
+    /** Returns the tickets that the reply is about. If there are none, it returns those that a company may read about anyway. */
+    List<KnownTicket> ticketsToMention() {
+        List<KnownTicket> reported = plan.situation().reported();
+        List<KnownTicket> named = reported.stream()
+                .filter(ticket -> result.reply().contains(ticket.number()) || isSubject(ticket))
+                .toList();
+        return named.isEmpty()
+                ? reported.stream().filter(KnownTicket::withCompany).toList()
+                : named;
+    }
+
+    private boolean isSubject(KnownTicket ticket) {
+        Decision decision = result.decision();
+        return decision != null && decision.named().map(KnownTicket::number).anyMatch(ticket.number()::equals);
     }
 
     private boolean isMinor(Command command) {

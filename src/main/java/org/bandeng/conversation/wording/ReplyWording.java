@@ -2,33 +2,28 @@ package org.bandeng.conversation.wording;
 
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.LocalFacts;
 import org.bandeng.community.settings.OfficeSettings;
-import org.bandeng.conversation.DialogActionExecutor;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
+import org.bandeng.conversation.answer.SenderClearance;
 import org.bandeng.conversation.correction.StoredInterpretation;
 import org.bandeng.conversation.history.Transcript;
+import org.bandeng.conversation.inbound.TurnAdmission;
 import org.bandeng.conversation.reply.HeldUpdates;
 import org.bandeng.conversation.reply.Reply;
-import org.bandeng.dialog.DialogAction;
-import org.bandeng.interpreter.KnownTicket;
-import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.llm.ChatClient;
 import org.bandeng.interpreter.llm.Masker;
-import org.bandeng.interpreter.llm.ModelGuard;
 import org.bandeng.knowledge.EstateKnowledge;
 import org.bandeng.knowledge.OfficeAnswers;
 import org.bandeng.knowledge.document.Prompts;
 import org.bandeng.nlu.passage.Passage;
 import org.reactivestreams.Publisher;
 import org.springframework.stereotype.Component;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -41,11 +36,9 @@ public class ReplyWording {
     /** An account that cannot push must answer within WeChat's five seconds. */
     private static final Duration WITHIN_CALL = Duration.ofSeconds(3);
 
-    private static final int MAX_TICKETS = 3;
-
     private final ChatClient model;
-    private final Backgrounds backgrounds;
-    private final DialogActionExecutor actions;
+    private final SenderClearance clearance;
+    private final TurnAdmission admission;
     private final OfficeSettings office;
     private final HeldUpdates heldUpdates;
     private final Transcript transcript;
@@ -55,7 +48,7 @@ public class ReplyWording {
     }
 
     /** Returns the result as it is to be stored, which says whether a model may read the turn later. */
-    public TurnResult marked(FinishedTurn turn) {
+    public TurnResult withShareable(FinishedTurn turn) {
         StoredInterpretation read = turn.result().interpretation();
         return read != null && isOn() && turn.isShareable()
                 ? turn.result().withInterpretation(read.withShareable(true))
@@ -74,7 +67,7 @@ public class ReplyWording {
                 ? Collections.min(List.of(WITHIN_CALL, model.timeLimit()))
                 : model.timeLimit();
         Duration left = limit.minus(waited);
-        if (id == null || !left.isPositive() || !isOn() || !turn.mayBeReworded()) {
+        if (id == null || !isOn() || !left.isPositive() || !turn.mayBeReworded() || mayMissCall()) {
             return Mono.just(stored);
         }
         return Mono.fromSupplier(() -> FixedReply.of(
@@ -92,30 +85,17 @@ public class ReplyWording {
                 .defaultIfEmpty(stored);
     }
 
-    private Mono<WordingPrompt> prompt(FinishedTurn turn, FixedReply fixed) {
-        MessageContext context = turn.context().planned(turn.plan());
-        Situation situation = turn.plan().situation();
-        return backgrounds
-                .of(context, situation)
-                .zipWhen(
-                        _ -> tickets(situation, context),
-                        (background, tickets) ->
-                                new WordingPrompt(turn.plan().text(), fixed, background, tickets, facts(context)));
+    /** Under load, a message has waited for its turn too, and this account has no second chance to reply. */
+    private boolean mayMissCall() {
+        return heldUpdates.onlyReplies() && admission.isBusy();
     }
 
-    private Mono<List<Map<String, String>>> tickets(Situation situation, MessageContext context) {
-        List<KnownTicket> withheld = ModelGuard.sensitiveTickets(situation).toList();
-        return Flux.fromIterable(situation.reported())
-                .filter(ticket -> !withheld.contains(ticket))
-                .take(MAX_TICKETS)
-                .concatMap(ticket -> actions.execute(new DialogAction.FindTicket(ticket.number()), context)
-                        .filter(found -> !found.values().isEmpty())
-                        .map(found -> {
-                            Map<String, String> values = new HashMap<>(found.values());
-                            values.put(WordingPrompt.REPORT, ticket.words());
-                            return values;
-                        }))
-                .collectList();
+    private Mono<WordingPrompt> prompt(FinishedTurn turn, FixedReply fixed) {
+        MessageContext context = turn.context().planned(turn.plan());
+        return clearance
+                .of(context, turn.plan().situation())
+                .map(background -> new WordingPrompt(
+                        turn.plan().text(), fixed, background, turn.ticketsToMention(), facts(context)));
     }
 
     /** While the estate is unknown, these are the facts that all candidates share. */
@@ -135,8 +115,10 @@ public class ReplyWording {
     }
 
     private Mono<String> ask(WordingPrompt prompt) {
-        Masker masker = new Masker(prompt.background().senderName());
+        Masker masker = prompt.background().masker();
+        // The call outlives a resident who stops waiting, so that it is counted and a hanging service gets its rest.
         return model.complete(prompt.request(masker))
+                .cache()
                 .flatMap(answer -> Mono.justOrEmpty(Prompts.read(answer)))
                 .map(answer -> masker.unmask(answer.path("reply").asString("")).strip())
                 .filter(words -> !words.isEmpty() && isAllowed(words, prompt));

@@ -2,10 +2,12 @@ package org.bandeng.conversation.wording;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bandeng.chinese.Excerpt;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.llm.AnswerSchema;
 import org.bandeng.interpreter.llm.Background;
 import org.bandeng.interpreter.llm.ChatRequest;
@@ -16,16 +18,10 @@ import org.bandeng.nlu.passage.Passage;
 /**
  * The request that asks a model to reword a reply. The facts stand with the instructions, so that providers cache them.
  *
- * @param tickets the script variables of the sender's latest tickets, with their first words as {@code report}
+ * @param tickets those that the reply may mention
  */
 record WordingPrompt(
-        String message,
-        FixedReply fixed,
-        Background background,
-        List<Map<String, String>> tickets,
-        List<Passage> facts) {
-
-    static final String REPORT = "report";
+        String message, FixedReply fixed, Background background, List<KnownTicket> tickets, List<Passage> facts) {
 
     private static final String INSTRUCTIONS = Prompts.instructions("reword-reply");
     private static final Map<String, Object> SCHEMA =
@@ -33,13 +29,13 @@ record WordingPrompt(
     private static final List<String> STATE = List.of("line", "office", "assignee", "done");
     private static final int MAX_TOKENS = 200;
     private static final int LONGEST_MESSAGE = 600;
-    private static final int LONGEST_EXCERPT = 200;
+    private static final int LONGEST_REPORT = 200;
 
     /** Leaves out the last facts if they would not fit. */
     ChatRequest request(Masker masker) {
-        for (int i = 0; i < tickets.size(); i++) {
-            masker.alias(tickets.get(i).getOrDefault("ticket.number", ""), "t" + (i + 1));
-            masker.hide(tickets.get(i).getOrDefault("ticket.assignee", ""));
+        List<Map<String, String>> known = background.tickets();
+        for (int i = 0; i < known.size(); i++) {
+            masker.alias(numberOf(known.get(i)), "t" + (i + 1));
         }
         return IntStream.iterate(facts.size(), count -> count >= 0, count -> count - 1)
                 .mapToObj(count -> masker.throughout(() -> request(facts.subList(0, count), masker)))
@@ -48,43 +44,49 @@ record WordingPrompt(
                 .orElseThrow();
     }
 
-    private ChatRequest request(List<Passage> known, Masker masker) {
-        String system = INSTRUCTIONS
-                + Prompts.write(Map.of(
-                        "facts",
-                        known.stream()
-                                .map(fact -> masker.mask(fact.quotation()))
-                                .toList()));
+    private ChatRequest request(List<Passage> given, Masker masker) {
+        List<String> masked =
+                given.stream().map(fact -> masker.mask(fact.quotation())).toList();
         Map<String, Object> input = Map.of(
                 "earlier_tickets", background.earlierTickets(),
                 "tickets",
-                        tickets.stream().map(ticket -> describe(ticket, masker)).toList(),
+                        tickets.stream()
+                                .flatMap(ticket -> describe(ticket, masker).stream())
+                                .toList(),
                 "turns", background.maskedTurns(masker),
                 "message", Excerpt.of(masker.mask(message), LONGEST_MESSAGE),
-                "fixed", masker.mask(fixed.words()),
-                "follows", masker.mask(fixed.kept()));
-        return ChatRequest.of(system, Prompts.write(input), MAX_TOKENS).withSchema(SCHEMA);
+                "fixed", background.mask(fixed.words(), masker),
+                "follows", background.mask(fixed.kept(), masker));
+        return ChatRequest.of(INSTRUCTIONS + Prompts.write(Map.of("facts", masked)), Prompts.write(input), MAX_TOKENS)
+                .withSchema(SCHEMA);
     }
 
-    private static Map<String, String> describe(Map<String, String> ticket, Masker masker) {
-        Map<String, String> described = new TreeMap<>();
-        STATE.forEach(name -> described.put(name, masker.mask(ticket.getOrDefault("ticket." + name, ""))));
-        described.put(REPORT, excerpt(ticket.getOrDefault(REPORT, ""), masker));
-        described.values().removeIf(String::isEmpty);
-        return described;
-    }
-
-    private static String excerpt(String text, Masker masker) {
-        return Excerpt.of(masker.mask(text), LONGEST_EXCERPT);
+    private Optional<Map<String, String>> describe(KnownTicket ticket, Masker masker) {
+        return variablesOf(ticket).map(variables -> {
+            Map<String, String> described = new TreeMap<>();
+            STATE.forEach(name ->
+                    described.put(name, background.mask(variables.getOrDefault("ticket." + name, ""), masker)));
+            described.put("report", Excerpt.of(masker.mask(ticket.words()), LONGEST_REPORT));
+            described.values().removeIf(String::isEmpty);
+            return described;
+        });
     }
 
     /** Returns the office's own data in the request. What the resident wrote is none, or they could dictate a promise. */
     List<String> sources() {
-        return Stream.concat(
-                        tickets.stream()
-                                .flatMap(ticket ->
-                                        STATE.stream().map(name -> ticket.getOrDefault("ticket." + name, ""))),
-                        facts.stream().map(Passage::quotation))
-                .toList();
+        Stream<String> states = tickets.stream()
+                .flatMap(ticket -> variablesOf(ticket).stream())
+                .flatMap(variables -> STATE.stream().map(name -> variables.getOrDefault("ticket." + name, "")));
+        return Stream.concat(states, facts.stream().map(Passage::quotation)).toList();
+    }
+
+    private Optional<Map<String, String>> variablesOf(KnownTicket ticket) {
+        return background.tickets().stream()
+                .filter(variables -> numberOf(variables).equals(ticket.number()))
+                .findFirst();
+    }
+
+    private static String numberOf(Map<String, String> variables) {
+        return variables.getOrDefault("ticket.number", "");
     }
 }

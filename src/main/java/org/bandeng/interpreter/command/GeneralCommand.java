@@ -130,7 +130,16 @@ public sealed interface GeneralCommand extends Command {
     record DeclineSurvey(List<String> tickets) implements GeneralCommand {}
 
     /** Is angry, but about no ticket. If the words name a problem, their analysis names its script. */
-    record Complain(Input.Words words) implements GeneralCommand {}
+    record Complain(Input.Words words) implements GeneralCommand {
+
+        /** A longer complaint says enough for staff to answer it. */
+        public static final int LONGEST_GRUMBLE = 23;
+
+        /** Returns whether it is short and names no place. */
+        public boolean isBare() {
+            return words.text().length() <= LONGEST_GRUMBLE && !words.place().named();
+        }
+    }
 
     /** Says too little to act on. */
     record Unclear(Input.Words words) implements GeneralCommand {}

@@ -39,7 +39,7 @@ final class CommandPrompt {
     private static final int MESSAGE_LENGTH = 600;
     private static final int EXCERPT_LENGTH = 80;
     private static final int STORY_LENGTH = 400;
-    private static final int REPLY_LENGTH = 200;
+
     private static final int SCRIPT_EXAMPLES = 3;
     private static final int MAX_COMMANDS = 3;
 
@@ -83,10 +83,7 @@ final class CommandPrompt {
         if (background.converses()) {
             lines.add("tickets from earlier days on file: " + (background.earlierTickets() ? "yes" : "no"));
         }
-        if (!background.lastReply().isEmpty()) {
-            lines.add("bot's last reply: "
-                    + quote(cut(masker.mask(message.reader().mask(background.lastReply())), REPLY_LENGTH)));
-        }
+        background.maskedLastReply(masker).ifPresent(reply -> lines.add("bot's last reply: " + quote(reply)));
         String masked = cut(masker.mask(message.text()), MESSAGE_LENGTH);
         lines.addAll(allowed());
         lines.add("message: " + quote(masked));

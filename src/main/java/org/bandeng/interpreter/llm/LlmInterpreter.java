@@ -81,7 +81,7 @@ final class LlmInterpreter implements ModelInterpreter {
             return Optional.empty();
         }
         Choices choices = new Choices(situation, learned);
-        Masker masker = new Masker(background.senderName());
+        Masker masker = background.masker();
         CommandPrompt prompt = new CommandPrompt(situation, choices, masker);
         return Optional.of(new Inquiry(
                 masker.throughout(() -> prompt.request(message, background, examples.get())),
@@ -92,6 +92,7 @@ final class LlmInterpreter implements ModelInterpreter {
     /** The model has found no problem in the anger, and the name of the property company alone makes no ticket. */
     private static Command withoutGuessedCategory(Command command, Situation situation) {
         return command instanceof GeneralCommand.Complain complaint
+                        && complaint.isBare()
                         && situation.isScript(
                                 complaint.words().script(),
                                 script -> script.head().inPassing())

@@ -58,7 +58,7 @@ public final class Masker {
     }
 
     /** Also masks a name that no pattern may find, such as an assignee's. */
-    public void hide(String name) {
+    void hide(String name) {
         remember(name.strip());
     }
 

@@ -48,13 +48,13 @@ class DocumentAnswers implements DocumentSource {
                         .flatMap(Mono::justOrEmpty)
                         // A model cannot know either which document is in force.
                         .filter(cleared -> !search(index, enquiry).disputed())
-                        .flatMap(cleared -> Mono.just(related(index, enquiry, vectorizer).stream()
+                        .flatMap(cleared -> Mono.just(itemsOf(related(index, enquiry, vectorizer), owner).stream()
                                         .filter(cleared.readable())
                                         .toList())
                                 .filter(passages -> !passages.isEmpty())
                                 .flatMap(passages -> model.ask(
                                         enquiry,
-                                        new Reading(List.of(), itemsOf(passages, owner)),
+                                        new SourceMaterial(List.of(), passages),
                                         documents.today(),
                                         cleared.background())))
                         .switchIfEmpty(Mono.defer(() -> Mono.justOrEmpty(quotation(index, enquiry))))
@@ -89,9 +89,9 @@ class DocumentAnswers implements DocumentSource {
                 // A model cannot know either which document is in force.
                 .filter(indexes -> known.owners().stream()
                         .noneMatch(owner -> search(indexes.of(owner), enquiry).disputed()))
-                .map(indexes -> Reading.of(
+                .map(indexes -> SourceMaterial.of(
                         known, indexes, relatedAt(known.owners(), indexes, enquiry, vectorizer), clearance.readable()))
-                .flatMap(reading -> model.ask(enquiry, reading, documents.today(), clearance.background()))
+                .flatMap(material -> model.ask(enquiry, material, documents.today(), clearance.background()))
                 .map(answer -> answer.equals(FoundAnswer.NONE) ? FoundAnswer.REJECTED : answer);
     }
 

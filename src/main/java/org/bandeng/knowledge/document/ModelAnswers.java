@@ -56,32 +56,32 @@ class ModelAnswers {
      * @return {@link FoundAnswer#NONE} if it finds no answer; {@link FoundAnswer#REJECTED} if the {@link WordingGuard} objects;
      *     empty if it fails or does not keep to the form
      */
-    Mono<FoundAnswer> ask(Enquiry enquiry, Reading reading, LocalDate today, Background background) {
-        if (reading.all().isEmpty()) {
+    Mono<FoundAnswer> ask(Enquiry enquiry, SourceMaterial material, LocalDate today, Background background) {
+        if (material.all().isEmpty()) {
             return Mono.just(FoundAnswer.NONE);
         }
-        Masker masker = new Masker(background.senderName());
+        Masker masker = background.masker();
         // The standing passages are masked first, so that their placeholders are the same in every request.
         ChatRequest request = masker.throughout(() -> ChatRequest.of(
-                system(reading, masker),
-                Prompts.write(question(enquiry, reading, today, background, masker)),
+                system(material, masker),
+                Prompts.write(question(enquiry, material, today, background, masker)),
                 MAX_TOKENS));
         if (!request.fitsContext()) {
-            return ask(enquiry, reading.shorter(), today, background);
+            return ask(enquiry, material.shorter(), today, background);
         }
         return model.complete(request.withSchema(SCHEMA))
                 .flatMap(reply -> Mono.justOrEmpty(Prompts.read(reply)))
                 .filter(reply -> reply.path("answer").isString())
                 .flatMap(reply -> checked(
-                        masker.unmask(reply.path("answer").asString()).strip(), cited(reply, reading.all()), enquiry));
+                        masker.unmask(reply.path("answer").asString()).strip(), cited(reply, material.all()), enquiry));
     }
 
-    private static String system(Reading reading, Masker masker) {
-        return reading.standing().isEmpty()
+    private static String system(SourceMaterial material, Masker masker) {
+        return material.standing().isEmpty()
                 ? INSTRUCTIONS
                 : INSTRUCTIONS
                         + ABOUT_STANDING
-                        + Prompts.write(Map.of("passages", numbered(reading.standing(), 1, masker)));
+                        + Prompts.write(Map.of("passages", numbered(material.standing(), 1, masker)));
     }
 
     private static List<Map<String, Object>> numbered(List<Item> items, int first, Masker masker) {
@@ -89,10 +89,10 @@ class ModelAnswers {
     }
 
     private static Map<String, Object> question(
-            Enquiry enquiry, Reading reading, LocalDate today, Background background, Masker masker) {
+            Enquiry enquiry, SourceMaterial material, LocalDate today, Background background, Masker masker) {
         Map<String, Object> request = new HashMap<>();
         request.put("today", today.toString());
-        request.put("passages", numbered(reading.found(), reading.standing().size() + 1, masker));
+        request.put("passages", numbered(material.found(), material.standing().size() + 1, masker));
         request.put("question", masker.mask(enquiry.words()));
         if (!background.turns().isEmpty()) {
             request.put("turns", background.maskedTurns(masker));

@@ -19,6 +19,7 @@ import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestResident;
+import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketNumber;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -165,6 +166,34 @@ class ConversingModelIT {
         auntLi.says(URGING);
 
         assertThat(MODEL.promptsWith(REWORD)).singleElement().asString().doesNotContain("糊味", "119");
+    }
+
+    @Test
+    void aReplyAboutARepairIsWordedWithoutTheComplaintBesideIt() {
+        auntLi.reports("5号楼3单元楼道灯坏了");
+        assertThat(auntLi.says("我要举报物业经理收红包")).contains("编号");
+        MODEL.chooses("{'do':'Urge','target':'t2'}");
+
+        auntLi.says("楼道灯那个事你们倒是快点啊，我妈天天摸黑");
+
+        assertThat(MODEL.promptsWith(REWORD))
+                .singleElement()
+                .asString()
+                .contains("楼道灯坏了")
+                .doesNotContain("红包");
+    }
+
+    @Test
+    void anAssigneeIsNotNamed() {
+        Staff wangFang = Staff.wangFang(program);
+        wangFang.does(TicketAction.ACCEPT, auntLi.reports("5号楼4单元楼道灯坏了"), "");
+        MODEL.chooses("{'do':'AskAbout:when','target':'t1'}");
+        assertThat(auntLi.says("那大概啥时候能弄好啊")).contains("王芳");
+        urges(FakeModel.completion("{}"));
+
+        auntLi.says(URGING);
+
+        assertThat(MODEL.promptsWith("已经接单了")).hasSizeGreaterThan(2).noneMatch(prompt -> prompt.contains("王芳"));
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.bandeng.community.Owner;
 import org.bandeng.community.OwnerRepository;
+import org.bandeng.community.Owners;
 import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.support.PreparedData;
 import org.bandeng.support.SeveralEstates;
@@ -57,13 +58,20 @@ class EstateModelAnswersIT {
                     .block();
             save(program, "金水湾", "储藏室每月260元。");
             save(program, "石油北苑", "储藏室每月175元。");
+            Owners owners = program.bean(OwnerRepository.class).current().block();
+            Owner company = owners.at(
+                            owners.placeWithId(owners.named("金水湾").orElseThrow().estate()))
+                    .get(1);
+            program.bean(DocumentService.class)
+                    .save(Document.draft(0, "开放时间", "石油北苑的储藏室9点开门。", null, company, true))
+                    .block();
             TestResident resident = TestResident.of(program);
 
             assertThat(resident.says("请问储藏室怎么收费")).contains("哪个小区");
             assertThat(resident.says("金水湾")).startsWith("每月260元。\n（依据：金水湾，租金表，由 AI 整理）");
             assertThat(model.findAll(postRequestedFor(urlEqualTo(PATH)).withRequestBody(containing(ANSWER))))
                     .singleElement()
-                    .satisfies(request -> assertThat(request.getBodyAsString()).doesNotContain("175"));
+                    .satisfies(request -> assertThat(request.getBodyAsString()).doesNotContain("175", "9点开门"));
         } finally {
             model.stop();
         }

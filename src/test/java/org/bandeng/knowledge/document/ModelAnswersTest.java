@@ -28,20 +28,21 @@ class ModelAnswersTest {
 
     @Test
     void shortDocumentsGoWholeAndLongOnesByPassages() {
-        Reading reading = read(List.of(document(1, "充电须知", 3), document(2, "物业手册", 200)), 2);
+        SourceMaterial material = read(List.of(document(1, "充电须知", 3), document(2, "物业手册", 200)), 2);
 
-        assertThat(reading.standing())
+        assertThat(material.standing())
                 .extracting(item -> item.passage().source())
                 .containsExactly("充电须知", "充电须知", "充电须知");
-        assertThat(reading.found()).hasSize(2);
+        assertThat(material.found()).hasSize(2);
     }
 
     @Test
     void theStandingPartIsTheSameForEveryQuestion() {
-        Reading reading = read(List.of(Document.draft(1, "联系方式", "3号楼管家电话13800138000。", null, EVERYBODY, true)), 0);
+        SourceMaterial material =
+                read(List.of(Document.draft(1, "联系方式", "3号楼管家电话13800138000。", null, EVERYBODY, true)), 0);
 
-        ask("我住5号楼2单元，电话13900139000，管家是谁", reading);
-        ask("通马桶怎么收费", reading);
+        ask("我住5号楼2单元，电话13900139000，管家是谁", material);
+        ask("通马桶怎么收费", material);
 
         assertThat(model.requests().getFirst().system())
                 .isEqualTo(model.requests().getLast().system())
@@ -70,20 +71,20 @@ class ModelAnswersTest {
         return Document.draft(id, title, text, null, EVERYBODY, true);
     }
 
-    private static Reading read(List<Document> documents, int related) {
+    private static SourceMaterial read(List<Document> documents, int related) {
         List<Item> found = IntStream.range(0, related)
                 .mapToObj(row -> new Item(new Passage("物业手册", "", ROW.formatted(100 + row, row)), EVERYBODY))
                 .toList();
-        return Reading.of(
+        return SourceMaterial.of(
                 new EstateKnowledge(List.of(EVERYBODY), List.of(), List.of()),
                 new DocumentIndexes(documents),
                 found,
                 _ -> true);
     }
 
-    private void ask(String question, Reading reading) {
+    private void ask(String question, SourceMaterial material) {
         new ModelAnswers(model)
-                .ask(Enquiry.of(question, ""), reading, LocalDate.of(2026, 11, 24), Background.onlyName(""))
+                .ask(Enquiry.of(question, ""), material, LocalDate.of(2026, 11, 24), Background.onlyName(""))
                 .block();
     }
 

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.bandeng.interpreter.llm.ChatRequest;
 import org.bandeng.knowledge.EstateKnowledge;
 import org.bandeng.knowledge.EstateKnowledge.Item;
-import org.bandeng.nlu.passage.Passage;
 
 /**
  * What a language model reads to answer a question.
@@ -18,7 +17,7 @@ import org.bandeng.nlu.passage.Passage;
  * @param standing the same for every question in an estate, so that providers cache it; the nearest owner's come first
  * @param found the passages for this question, the best first
  */
-record Reading(List<Item> standing, List<Item> found) {
+record SourceMaterial(List<Item> standing, List<Item> found) {
 
     /** Half of the context. The rest is for the instructions, the question, its passages and the answer. */
     private static final int STANDING_TOKENS = 4_096;
@@ -31,8 +30,8 @@ record Reading(List<Item> standing, List<Item> found) {
      *
      * @param related those of all owners' documents, the best first
      */
-    static Reading of(
-            EstateKnowledge known, DocumentIndexes documents, List<Item> related, Predicate<Passage> readable) {
+    static SourceMaterial of(
+            EstateKnowledge known, DocumentIndexes documents, List<Item> related, Predicate<Item> readable) {
         Stream<List<Item>> shortDocuments = known.owners().stream()
                 .flatMap(owner -> documents.shortDocumentsOf(owner).stream()
                         .map(passages -> passages.stream()
@@ -43,9 +42,8 @@ record Reading(List<Item> standing, List<Item> found) {
         int room = STANDING_TOKENS;
         for (List<Item> whole : Stream.concat(known.standing().stream().map(List::of), shortDocuments)
                 .toList()) {
-            List<Item> allowed =
-                    whole.stream().filter(item -> readable.test(item.passage())).toList();
-            int tokens = allowed.stream().mapToInt(Reading::tokensOf).sum();
+            List<Item> allowed = whole.stream().filter(readable).toList();
+            int tokens = allowed.stream().mapToInt(SourceMaterial::tokensOf).sum();
             if (tokens <= room) {
                 standing.addAll(allowed);
                 room -= tokens;
@@ -53,10 +51,10 @@ record Reading(List<Item> standing, List<Item> found) {
         }
         standing.sort(Comparator.comparingInt(item -> known.owners().indexOf(item.owner())));
         Set<String> given = standing.stream().map(item -> item.passage().text()).collect(Collectors.toSet());
-        return new Reading(
+        return new SourceMaterial(
                 standing,
                 Stream.concat(known.likely().stream(), related.stream())
-                        .filter(item -> readable.test(item.passage())
+                        .filter(item -> readable.test(item)
                                 && !given.contains(item.passage().text()))
                         .distinct()
                         .toList());
@@ -72,9 +70,9 @@ record Reading(List<Item> standing, List<Item> found) {
     }
 
     /** Returns a copy without the item that matters least. */
-    Reading shorter() {
+    SourceMaterial shorter() {
         return found.isEmpty()
-                ? new Reading(standing.subList(0, standing.size() - 1), found)
-                : new Reading(standing, found.subList(0, found.size() - 1));
+                ? new SourceMaterial(standing.subList(0, standing.size() - 1), found)
+                : new SourceMaterial(standing, found.subList(0, found.size() - 1));
     }
 }

@@ -6,6 +6,8 @@ document-answer: |-
 generated-from: "{note}，由 AI 整理"
 # 大模型改写过的回复，要让居民知道。
 reworded: "{text}（由 AI 整理）"
+# 告诉大模型一张单的时限。它只能照这句话的意思说。
+done-by: 最晚{time}办好
 follow-up-unknown: 这一点我不清楚。
 
 # 报事的时候顺口问的话。side-answer：有现成答案；question-with-report：写进这一单；question-on-ticket：记到已有的单上。

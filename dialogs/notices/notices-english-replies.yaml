@@ -460,7 +460,7 @@ english-lines: |-
   抱歉，我还是没看懂分数。 => Sorry, I still do not understand the score.
   隐私说明 => privacy notice
   您发来的内容只用来办您的事，社区工作人员和办这件事的人看得到。 => What you send is used only to deal with your matter. Community staff and the people handling it can see it.
-  社区如果接了大模型，您的文字会先遮住姓名、电话、门牌再交给它，用来听懂您的话、照社区的资料回答问题、帮工作人员起草回复和概括对话。 => If the community uses a large AI model, names, phone numbers and door numbers are masked before your text goes to it. It is used to understand you, answer questions from the community's documents, and help staff draft replies and summarise conversations.
+  社区如果接了大模型，您的文字会先遮住姓名、电话、门牌再交给它，用来听懂您的话、照社区的资料回答问题、把回复说得更贴切、帮工作人员起草回复和概括对话。 => If the community uses a large AI model, names, phone numbers and door numbers are masked before your text goes to it. It is used to understand you, answer questions from the community's documents, word replies, and help staff draft replies and summarise conversations.
   如果接了语音识别，录音会交给它转成文字。 => If speech recognition is in use, recordings are sent to it to be turned into text.
   想查看或删除自己的信息，请回复“人工”。 => To see or delete your information, write "person".
   查进度 => status

@@ -3,6 +3,7 @@ package org.bandeng.conversation.wording;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
@@ -66,7 +67,16 @@ class Backgrounds implements SenderClearance {
                 .concatMap(ticket -> actions.execute(new DialogAction.FindTicket(ticket.number()), context))
                 .map(Input.Outcome::values)
                 .filter(values -> !values.isEmpty())
+                .map(values -> withDeadlineInWords(values, context))
                 .collectList();
+    }
+
+    /** The guard lets a model say only what a source says, and a bare time does not say what it is for. */
+    private static Map<String, String> withDeadlineInWords(Map<String, String> variables, MessageContext context) {
+        Map<String, String> worded = new HashMap<>(variables);
+        worded.computeIfPresent(
+                "ticket.done", (_, time) -> time.isEmpty() ? "" : context.render("done-by", Map.of("time", time)));
+        return worded;
     }
 
     /**

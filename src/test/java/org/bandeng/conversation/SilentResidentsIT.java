@@ -91,7 +91,7 @@ class SilentResidentsIT extends TownStories {
         auntLi.says("你们都是一群废物");
 
         assertThat(auntLi.says("一群吃干饭的")).contains("转给工作人员");
-        assertThat(queueAfterAWeek()).contains("等待人工", "吃干饭");
+        assertThat(queueAfterAWeek()).contains("等待人工", "一群废物");
         assertThat(tickets()).isZero();
     }
 

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import lombok.extern.slf4j.Slf4j;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.clause.Clause;
+import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.policy.CommandPolicy;
@@ -90,9 +92,10 @@ final class LlmInterpreter implements ModelInterpreter {
     }
 
     /** The model has found no problem in the anger, and the name of the property company alone makes no ticket. */
-    private static Command withoutGuessedCategory(Command command, Situation situation) {
+    private static Command withoutGuessedCategory(Command command, Situation situation, Message message) {
         return command instanceof GeneralCommand.Complain complaint
                         && complaint.isBare()
+                        && !Clause.of(situation, message).has(Cue.SERVICE)
                         && situation.isScript(
                                 complaint.words().script(),
                                 script -> script.head().inPassing())
@@ -119,7 +122,7 @@ final class LlmInterpreter implements ModelInterpreter {
                 .map(reading -> reading.withChosen(true)
                         .withCommands(reading.commands().stream()
                                 .map(command -> answer.located(command, message.reader()))
-                                .map(command -> withoutGuessedCategory(command, situation))
+                                .map(command -> withoutGuessedCategory(command, situation, message))
                                 .toList()))
                 .toList();
         if (chosen.isEmpty() || !chosen.get(0).mayDecline()) {

@@ -1,6 +1,7 @@
 package org.bandeng.interpreter.policy;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.interpreter.KnownTicket;
@@ -17,9 +18,6 @@ import org.bandeng.interpreter.command.GeneralCommand;
 record ToneRules(Turn turn, Situation situation, Clause said, Decision decision) {
 
     static final Command DISSUASION = new GeneralCommand.Inform("no-retaliation");
-
-    /** A longer complaint says enough for staff to answer it. */
-    private static final int LONGEST_GRUMBLE = 23;
 
     /** Keeps 好的 from urging a ticket or ending a chat with staff, and 谢谢 from setting a score. */
     Decision politeness() {
@@ -62,14 +60,17 @@ record ToneRules(Turn turn, Situation situation, Clause said, Decision decision)
             return decision.withCommands(List.of(new GeneralCommand.Complain(said.words())));
         }
         if (only != null && answersAfterGrumble(only)) {
-            // The answer alone chooses the category.
+            // The answer alone chooses the category, and more bare anger is no answer.
             return Problems.concreteIn(said).stream()
                     .findFirst()
                     .map(Clause.Problem::script)
                     .or(() -> said.possibleCategories()
                             .findFirst()
                             .filter(script -> script.isConcrete() && said.mayBeReport()))
-                    .map(script -> decision.withCommands(List.of(turn.reports().start(script, said.words()))))
+                    .map(script -> turn.reports().start(script, said.words()))
+                    .or(() -> Optional.of(new GeneralCommand.Complain(said.words()))
+                            .filter(more -> more.isBare() && said.isAnger() && !said.has(Cue.SERVICE)))
+                    .map(command -> decision.withCommands(List.of(command)))
                     .orElse(decision);
         }
         return said.has(Cue.RETALIATION)
@@ -89,7 +90,7 @@ record ToneRules(Turn turn, Situation situation, Clause said, Decision decision)
     }
 
     private boolean isGrumble(Command command) {
-        return said.length() <= LONGEST_GRUMBLE
+        return said.length() <= GeneralCommand.Complain.LONGEST_GRUMBLE
                 && !said.place().named()
                 && !said.has(Cue.SERVICE)
                 && !turn.isAsked()

@@ -16,9 +16,9 @@ public record EstateKnowledge(List<Owner> owners, List<Item> standing, List<Item
     /** A passage, and whose word it is. */
     public record Item(Passage passage, Owner owner) {
 
-        /** @param heading what it answers; may be empty */
-        public static Item of(String heading, FoundAnswer answer) {
-            return new Item(new Passage(answer.source(), heading, answer.text()), answer.owner());
+        /** @param about what it answers, which a resident is not shown; may be empty */
+        public static Item of(String about, FoundAnswer answer) {
+            return new Item(new Passage(answer.source(), "", answer.text(), about, ""), answer.owner());
         }
     }
 }

@@ -211,7 +211,7 @@ public class AnswerLookup {
                 || plan.decisions().stream().anyMatch(decision -> ModelGuard.withholds(situation, decision))) {
             return Mono.empty();
         }
-        return senders.of(context, situation).map(Clearance::new);
+        return senders.of(context, situation).map(background -> new Clearance(background.withMessage(plan.text())));
     }
 
     private static boolean isAboutTicket(Command command) {

@@ -197,7 +197,8 @@ final class EstateAnswer {
 
     private static Item itemOf(OwnedEntry found) {
         Faq.Entry entry = found.entry;
-        return new Item(new Passage(entry.source(), entry.questions().getFirst(), entry.answer()), found.owner);
+        return Item.of(
+                entry.questions().getFirst(), new FoundAnswer(entry.answer(), entry.source(), false, found.owner));
     }
 
     /** Returns the owners whose documents would come before any such answer. */

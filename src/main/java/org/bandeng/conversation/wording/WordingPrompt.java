@@ -45,8 +45,9 @@ record WordingPrompt(
     }
 
     private ChatRequest request(List<Passage> given, Masker masker) {
-        List<String> masked =
-                given.stream().map(fact -> masker.mask(fact.quotation())).toList();
+        List<String> masked = given.stream()
+                .map(fact -> masker.mask(Prompts.withSubject(fact)))
+                .toList();
         Map<String, Object> input = Map.of(
                 "earlier_tickets", background.earlierTickets(),
                 "tickets",

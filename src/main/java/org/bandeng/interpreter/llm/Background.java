@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.bandeng.chinese.Excerpt;
 
 /**
@@ -34,6 +35,13 @@ public record Background(
     /** Returns what a model gets that does not converse. */
     public static Background onlyName(String senderName) {
         return new Background(senderName, false, List.of(), List.of(), false);
+    }
+
+    /** Returns a copy whose turns end with the present message. A question that is a part of it may need the rest: 马桶漏水，收费吗. */
+    public Background withMessage(String text) {
+        List<Exchange> all =
+                Stream.concat(turns.stream(), Stream.of(new Exchange(text, ""))).toList();
+        return converses ? new Background(senderName, true, all, tickets, earlierTickets) : this;
     }
 
     /** Returns a masker for one request, which knows the names of the sender and the assignees. */

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
+import org.bandeng.community.Owner;
 import org.bandeng.interpreter.llm.AnswerSchema;
 import org.bandeng.interpreter.llm.Background;
 import org.bandeng.interpreter.llm.ChatClient;
@@ -40,6 +41,9 @@ class ModelAnswers {
     private static final int MAX_SENTENCES = 2;
     private static final int LONGEST_ANSWER = 200;
 
+    /** As long as an FAQ answer, so that the reply fits one message. */
+    private static final int LONGEST_QUOTATION = 370;
+
     private final ChatClient model;
 
     boolean isAvailable() {
@@ -53,7 +57,8 @@ class ModelAnswers {
     /**
      * Asks the model.
      *
-     * @return {@link FoundAnswer#NONE} if it finds no answer; {@link FoundAnswer#REJECTED} if the {@link WordingGuard} objects;
+     * @return {@link FoundAnswer#NONE} if it finds no answer; {@link FoundAnswer#REJECTED} if it states what its sources do not;
+     *     those sources if the {@link WordingGuard} objects to its words;
      *     empty if it fails or does not keep to the form
      */
     Mono<FoundAnswer> ask(Enquiry enquiry, SourceMaterial material, LocalDate today, Background background) {
@@ -127,20 +132,26 @@ class ModelAnswers {
         cited.forEach(passage -> sources.add(passage.source() + "\n" + passage.quotation()));
         Enquiry.AboutTicket ticket = enquiry.ticket();
         sources.addAll(ticket == null ? List.of() : ticket.facts().values());
-        if (!WordingGuard.objections(answer, sources).isEmpty()) {
-            log.info(
-                    "The language model stated or promised something that its sources do not, so its answer is dropped");
+        if (answer.contains("<") || !FactGuard.unsupported(answer, sources).isEmpty()) {
+            log.info("The language model stated something that its sources do not, so its answer is dropped");
             return Mono.just(FoundAnswer.REJECTED);
         }
         if (answer.isEmpty() || cited.isEmpty()) {
             return Mono.just(FoundAnswer.NONE);
         }
-        return answer.length() > LONGEST_ANSWER || Passages.sentences(answer).size() > MAX_SENTENCES
-                ? Mono.empty()
-                : Mono.just(new FoundAnswer(
-                        answer,
-                        cited.stream().map(Passage::source).distinct().collect(Collectors.joining("、")),
-                        true,
-                        items.getFirst().owner()));
+        if (answer.length() > LONGEST_ANSWER || Passages.sentences(answer).size() > MAX_SENTENCES) {
+            return Mono.empty();
+        }
+        String source = cited.stream().map(Passage::source).distinct().collect(Collectors.joining("、"));
+        Owner owner = items.getFirst().owner();
+        if (WordingGuard.objections(answer, sources).isEmpty()) {
+            return Mono.just(new FoundAnswer(answer, source, true, owner));
+        }
+        log.info("The language model's answer may promise something, so its sources are quoted instead");
+        String quoted = cited.stream().map(Passage::quotation).distinct().collect(Collectors.joining("\n"));
+        return Mono.just(
+                quoted.length() > LONGEST_QUOTATION
+                        ? FoundAnswer.REJECTED
+                        : new FoundAnswer(quoted, source, false, owner));
     }
 }

@@ -44,8 +44,15 @@ public final class Prompts {
                 .mapToObj(i -> Map.<String, Object>of(
                         "id", first + i,
                         "source", masker.mask(passages.get(i).source()),
-                        "text", masker.mask(passages.get(i).quotation())))
+                        "text", masker.mask(withSubject(passages.get(i)))))
                 .toList();
+    }
+
+    /** A fact such as 每月200元 does not say by itself what it is about. */
+    public static String withSubject(Passage passage) {
+        return passage.quotation().contains(passage.item())
+                ? passage.quotation()
+                : passage.item() + "\n" + passage.quotation();
     }
 
     public static String write(Map<String, ?> values) {

@@ -210,6 +210,14 @@ class ConversingModelIT {
     }
 
     @Test
+    void anAnswerWithAPromiseGivesWayToItsSource() {
+        MODEL.chooses("{'do':'Ask'}");
+        MODEL.answers(ANSWER, FakeModel.completion("{\"answer\": \"每月200元，会全额退给您。\", \"sources\": [1]}"));
+
+        assertThat(auntLi.says("地下车位一个月多少钱")).startsWith("地面车位每月 120 元，地下车位每月 200 元。\n（依据：本小区便民信息）");
+    }
+
+    @Test
     void whatTheModelDoesNotFindGoesToStaff() {
         MODEL.chooses("{'do':'Ask'}");
         MODEL.answers(ANSWER, FakeModel.completion("{\"answer\": \"\", \"sources\": []}"));

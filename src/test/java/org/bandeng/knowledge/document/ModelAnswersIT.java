@@ -152,7 +152,6 @@ class ModelAnswersIT {
                 "{\"answer\": \"通马桶要八十元。\", \"sources\": [1]}",
                 "{\"answer\": \"通马桶50元，请打12345678。\", \"sources\": [1]}",
                 "{\"answer\": \"通马桶50元，请打<phone7>。\", \"sources\": [1]}",
-                "{\"answer\": \"通马桶50元，会全额退给您。\", \"sources\": [1]}",
                 "{\"answer\": \"<a href='x'>通马桶</a>50元。\", \"sources\": [1]}",
                 "{\"answer\": \"通马桶50元。\", \"sources\": [99, \"x\", {}]}",
                 "{\"answer\": \"\", \"sources\": []}"

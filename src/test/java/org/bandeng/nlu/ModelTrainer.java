@@ -1,5 +1,7 @@
 package org.bandeng.nlu;
 
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,8 +63,8 @@ final class ModelTrainer {
 
     private static final List<String> PLEA_ENDINGS = List.of("", "", "吧", "啊", "呀");
 
-    /** Besides one model for each {@link TrainingData}, there are two for danger, three for its time, three for triage and one for the {@link MatterKind}. */
-    private static final int FURTHER_MODELS = 9;
+    /** Besides one model for each {@link TrainingData}, there are two for danger, three for its time, three for triage, one for the {@link MatterKind} and one for promises. */
+    private static final int FURTHER_MODELS = 10;
 
     /** The kinds of matter learn from one in so many ordinary examples and turns. All of them would drown the accusations. */
     private static final int JOB_SAMPLE = 4;
@@ -90,12 +92,21 @@ final class ModelTrainer {
         try {
             System.out.println(
                     "Training the bot's models, in about a minute. Later builds train only what has changed.");
-            TrainedModels.write(new ModelTrainer(cache).trainAll(), models);
+            ModelTrainer trainer = new ModelTrainer(cache);
+            trainer.writePromises(classes.resolve(PromiseClassifier.FILE));
+            TrainedModels.write(trainer.trainAll(), models);
             cache.prune();
         } catch (ProblemsException invalid) {
             System.out.println("The models were not trained, because scripts have mistakes:\n" + invalid.getMessage());
             // With the earlier models the program can start, and goes on with the scripts that it published last.
             System.exit(Files.exists(models) ? 0 : 1);
+        }
+    }
+
+    private void writePromises(Path file) throws IOException {
+        CharacterModel model = train(PromiseClassifier.examples(), true);
+        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
+            model.write(out);
         }
     }
 

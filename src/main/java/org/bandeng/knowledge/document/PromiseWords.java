@@ -18,10 +18,6 @@ import org.bandeng.chinese.ResourceLines;
 enum PromiseWords {
     HARMLESS,
     PROMISES,
-    PLAIN,
-    PARTIES,
-    DOUBTS,
-    CLOSINGS,
     CLAIMS,
     MATTERS,
     DENIALS,

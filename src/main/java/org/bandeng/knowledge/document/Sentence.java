@@ -28,7 +28,11 @@ final class Sentence {
     /** The share of a promise's characters that its source must have. The rest leaves room for plainer words. */
     private static final double SHARE_OF_PROMISE = 0.6;
 
-    private static final double SHARE_OF_STATEMENT = 0.5;
+    /** The same for a clause that only the classifier doubts. It is higher, because no promising word can be compared. */
+    private static final double SHARE_OF_STATEMENT = 0.65;
+
+    /** The share of a source's promising clause that the model must keep. */
+    private static final double SHARE_KEPT = 0.5;
 
     private final String text;
     private @Nullable String content;
@@ -60,7 +64,7 @@ final class Sentence {
     }
 
     boolean resembles(Sentence statement) {
-        return shareOf(statement) > SHARE_OF_STATEMENT && (statement.pairs().isEmpty() || hasMatterOf(statement));
+        return shareOf(statement) >= SHARE_OF_STATEMENT && (statement.pairs().isEmpty() || hasMatterOf(statement));
     }
 
     /**
@@ -74,7 +78,7 @@ final class Sentence {
                 && PROMISES.matchesIn(promise.text).allMatch(words -> shareOf(new Sentence(words)) == 1)
                 && MATTERS.linesIn(text).containsAll(MATTERS.linesIn(promise.text))
                 && clauses().stream()
-                        .anyMatch(clause -> around.shareOf(new Sentence(clause)) >= SHARE_OF_STATEMENT
+                        .anyMatch(clause -> around.shareOf(new Sentence(clause)) >= SHARE_KEPT
                                 && makesClaims(clause, promise.text));
     }
 

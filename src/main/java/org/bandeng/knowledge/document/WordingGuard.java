@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /**
  * Checks all that a language model writes against the office's own data. It objects to a number, date or link that they lack, to
  * a promise of money, a visit or an outcome, and to an admission of fault. When in doubt, it objects. It goes by the words in
- * {@code chinese/promises.txt}, so it can miss one. Pure.
+ * {@code chinese/promises.txt} and by a classifier, so it can miss one. Pure.
  */
 public final class WordingGuard {
 

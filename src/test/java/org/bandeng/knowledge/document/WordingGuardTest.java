@@ -57,6 +57,12 @@ class WordingGuardTest {
         assertThat(WordingGuard.warnings(draft, OFFICE)).containsExactly("会全额退给您");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"经理会过问", "电工会看的", "今晚会有结果", "说到底是我们没盯紧"})
+    void aHarmlessWordHidesNoPromiseThatItOverlaps(String written) {
+        assertThat(WordingGuard.warnings(written, OFFICE)).containsExactly(written);
+    }
+
     @Tag(Tags.FUZZING)
     @Property(seed = "44", tries = 500)
     void aTextBearsItselfOut(@ForAll("texts") String text) {

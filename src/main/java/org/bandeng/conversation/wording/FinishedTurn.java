@@ -57,8 +57,7 @@ public record FinishedTurn(Plan plan, TurnResult result, MessageContext context)
                 && !ModelGuard.hasConfidentialDialog(result.after().dialogState(), context.scripts())
                 && !decision.any(FinishedTurn::mayBeSecret)
                 && !mayVote(decision)
-                && ModelGuard.sensitiveTickets(situation)
-                        .noneMatch(ticket -> result.reply().contains(ticket.number()));
+                && ModelGuard.sensitiveTickets(situation).noneMatch(this::isSubject);
     }
 
     /** A feature's reply may tell of a vote or a mediation, and a list of a ticket that is not in the situation. */
@@ -106,9 +105,7 @@ public record FinishedTurn(Plan plan, TurnResult result, MessageContext context)
     /** Returns the tickets that the reply is about. If there are none, it returns those that a company may read about anyway. */
     List<KnownTicket> ticketsToMention() {
         List<KnownTicket> reported = plan.situation().reported();
-        List<KnownTicket> named = reported.stream()
-                .filter(ticket -> result.reply().contains(ticket.number()) || isSubject(ticket))
-                .toList();
+        List<KnownTicket> named = reported.stream().filter(this::isSubject).toList();
         return named.isEmpty()
                 ? reported.stream().filter(KnownTicket::withCompany).toList()
                 : named;
@@ -116,7 +113,9 @@ public record FinishedTurn(Plan plan, TurnResult result, MessageContext context)
 
     private boolean isSubject(KnownTicket ticket) {
         Decision decision = result.decision();
-        return decision != null && decision.named().map(KnownTicket::number).anyMatch(ticket.number()::equals);
+        return result.reply().contains(ticket.number())
+                || (decision != null
+                        && decision.named().map(KnownTicket::number).anyMatch(ticket.number()::equals));
     }
 
     private boolean isMinor(Command command) {

@@ -45,16 +45,20 @@ record FixedReply(String words, String kept) {
     /**
      * Returns whether a model's words may be sent in place of the fixed ones.
      *
-     * @param sources the office's other data that the model was given
+     * @param states those of the tickets that the model was told of
+     * @param facts the office's facts that it was given
      */
-    boolean allows(String reworded, List<String> sources) {
+    boolean allows(String reworded, List<String> states, List<String> facts) {
+        String known = words + "\n" + String.join("\n", states);
         return !reworded.isBlank()
                 && reworded.codePointCount(0, reworded.length()) <= LONGEST
                 && !NOT_A_STATEMENT.matcher(reworded).find()
-                && ReportedActs.areSame(words + kept, reworded + kept)
+                && Claims.haveSameActs(words + kept, reworded + kept)
+                && Claims.areTrue(reworded, known)
                 && WordingGuard.objections(
                                 reworded,
-                                Stream.concat(Stream.of(words), sources.stream())
+                                Stream.of(List.of(words), states, facts)
+                                        .flatMap(List::stream)
                                         .toList())
                         .isEmpty();
     }

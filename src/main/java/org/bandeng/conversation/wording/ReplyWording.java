@@ -125,7 +125,7 @@ public class ReplyWording {
     }
 
     private static boolean isAllowed(String words, WordingPrompt prompt) {
-        boolean allowed = prompt.fixed().allows(words, prompt.sources());
+        boolean allowed = prompt.allows(words);
         if (!allowed) {
             log.info("The language model's wording has not passed the guard, so the fixed reply is sent");
         }

@@ -73,12 +73,15 @@ record WordingPrompt(
         });
     }
 
-    /** Returns the office's own data in the request. What the resident wrote is none, or they could dictate a promise. */
-    List<String> sources() {
+    /** Checks the model's words against the office's own data. What the resident wrote is none, or they could dictate a promise. */
+    boolean allows(String reworded) {
         Stream<String> states = tickets.stream()
                 .flatMap(ticket -> variablesOf(ticket).stream())
                 .flatMap(variables -> STATE.stream().map(name -> variables.getOrDefault("ticket." + name, "")));
-        return Stream.concat(states, facts.stream().map(Passage::quotation)).toList();
+        return fixed.allows(
+                reworded,
+                states.toList(),
+                facts.stream().map(Passage::quotation).toList());
     }
 
     private Optional<Map<String, String>> variablesOf(KnownTicket ticket) {

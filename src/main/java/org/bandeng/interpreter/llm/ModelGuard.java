@@ -3,6 +3,7 @@ package org.bandeng.interpreter.llm;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.dialog.ConversationState;
+import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.dialog.Step;
@@ -15,6 +16,8 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.policy.Decision;
 import org.bandeng.interpreter.reading.LearnedInterpreter;
+import org.bandeng.nlu.MatterKind;
+import org.bandeng.nlu.TextAnalyses;
 
 /** Decides which messages no language model gets, neither to interpret nor to answer. */
 public final class ModelGuard {
@@ -57,10 +60,17 @@ public final class ModelGuard {
                                         && next.dialog().equals("emergency")));
     }
 
-    /** Returns the sender's tickets that are confidential, or may be emergencies. */
+    /** Returns the sender's tickets that a model does not converse about: emergencies, confidential ones and private matters. */
     public static Stream<KnownTicket> sensitiveTickets(Situation situation) {
         return situation.reported().stream()
-                .filter(ticket -> ticket.urgent() || situation.isScript(ticket.script(), ModelGuard::isSensitive));
+                .filter(ticket -> ticket.urgent()
+                        || situation.isScript(ticket.script(), ModelGuard::isSensitive)
+                        || NeighbourComplaint.CATEGORIES.contains(ticket.script())
+                        || NeighbourComplaint.in(ticket.script(), ticket.words())
+                                .isPresent()
+                        || (!ticket.withCompany()
+                                && MatterKind.of(ticket.words(), new TextAnalyses())
+                                        .isPrivate()));
     }
 
     /** Returns whether a confidential script is unfinished. A paused one counts, because its answer may come late. */

@@ -93,8 +93,7 @@ record Turn(
     }
 
     /** Returns the ordinary matter that the words go on with; null if there is none. */
-    @Nullable
-    Subject subject() {
+    @Nullable Subject subject() {
         return subjects.matter().orElse(null);
     }
 

@@ -32,7 +32,7 @@ public final class IdentifyingText {
 
     /** A bare 501 may be a flat. The emergency numbers, five-digit hotlines and amounts say what a message means. */
     private static final Pattern NUMBER = Pattern.compile("[0-9](?:[ -]?[0-9]){7,30}|[0-9]{6,}"
-            + "|(?<![0-9.:])(?!1(?:10|19|20|22)(?![0-9]))[0-9]{3,4}(?![0-9元块年米个人户多天斤度平次%]| 元(?!旦))");
+            + "|(?<![0-9.:])(?!1(?:10|19|20|22)(?![0-9]))[0-9]{3,4}(?![0-9元块年米个人户多斤度平次%]|天(?!天)| 元(?!旦))");
 
     private IdentifyingText() {}
 

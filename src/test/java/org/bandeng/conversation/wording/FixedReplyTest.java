@@ -32,14 +32,35 @@ class FixedReplyTest {
             不客气，有事随时找我。 | 不客气，您说的我都记下了。 | false
             """)
     void aWordingReportsTheSameActsAndAddsNothing(String fixed, String reworded, boolean allowed) {
-        assertThat(new FixedReply(fixed, "").allows(reworded, List.of("物业的电话：65550101。")))
+        assertThat(new FixedReply(fixed, "").allows(reworded, List.of(), List.of("物业的电话：65550101。")))
                 .isEqualTo(allowed);
     }
 
     @ParameterizedTest
     @CsvSource({"70, true", "71, false"})
     void aWordingIsShort(int length, boolean allowed) {
-        assertThat(new FixedReply("您好。", "").allows("好".repeat(length), List.of()))
+        assertThat(new FixedReply("您好。", "").allows("好".repeat(length), List.of(), List.of()))
+                .isEqualTo(allowed);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            物业最晚今天上午11点接单 | true
+            最晚下周二下午办好 | true
+            还没人接单，接了单我告诉您 | true
+            物业已经接单 | false
+            物业接单了 | false
+            工单已经撤回 | false
+            已经报社区了 | false
+            正在处理 | false
+            物业最晚下周二下午接单 | false
+            下周二下午办好 | false
+            物业今天上午11点接单 | false
+            """)
+    void aWordingNamesOnlyTheTicketsOwnStateAndDeadlines(String claim, boolean allowed) {
+        List<String> states = List.of("已派单，等待接单（物业，最晚今天上午11点接单，过时报社区）", "最晚下周二下午办好");
+
+        assertThat(new FixedReply("我已经替您催了物业。", "").allows("替您催了，" + claim + "。", states, List.of()))
                 .isEqualTo(allowed);
     }
 

@@ -184,6 +184,16 @@ class ConversingModelIT {
     }
 
     @Test
+    void aComplaintAboutANeighbourKeepsItsFixedWords() {
+        auntLi.reports("6号楼1单元楼上天天半夜拖椅子，吵得睡不着");
+        urges(FakeModel.completion("{}"));
+
+        assertThat(auntLi.says("我天天睡不好，你们倒是快点啊")).contains("替您催了");
+        assertThat(MODEL.promptsWith(REWORD)).isEmpty();
+        assertThat(MODEL.lastPrompt()).doesNotContain("last reply");
+    }
+
+    @Test
     void anAssigneeIsNotNamed() {
         Staff wangFang = Staff.wangFang(program);
         wangFang.does(TicketAction.ACCEPT, auntLi.reports("5号楼4单元楼道灯坏了"), "");

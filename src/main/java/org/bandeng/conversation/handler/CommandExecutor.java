@@ -109,7 +109,8 @@ public class CommandExecutor {
         boolean goesOn = decision.named()
                         .anyMatch(ticket -> !plan.situation().storyOf(ticket).isEmpty())
                 || closesStory(story, plan)
-                || passesOverDangerQuestion(decision, plan.situation());
+                || passesOverDangerQuestion(decision, plan.situation())
+                || explainsDenial(decision, plan);
         return execute(decision, plan.situation(), context)
                 .delayUntil(result -> story.isEmpty()
                                 || (!goesOn
@@ -133,6 +134,14 @@ public class CommandExecutor {
                 && confirm.again()
                 && decision.asks(Confirmation.Kind.DANGER)
                 && !confirm.question().isAboutCrisis(situation.texts());
+    }
+
+    /** 不是，就是水关不住 denies the danger, and the repairer must read the rest. */
+    private static boolean explainsDenial(Decision decision, Plan plan) {
+        return decision.only() instanceof GeneralCommand.Deny deny
+                && deny.asked().kind() == Confirmation.Kind.DANGER
+                && !deny.asked().isAboutCrisis(plan.situation().texts())
+                && !YesNo.isNo(plan.text());
     }
 
     private Mono<TurnResult> withinLimit(

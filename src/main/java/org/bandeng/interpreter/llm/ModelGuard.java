@@ -65,12 +65,16 @@ public final class ModelGuard {
         return situation.reported().stream()
                 .filter(ticket -> ticket.urgent()
                         || situation.isScript(ticket.script(), ModelGuard::isSensitive)
-                        || NeighbourComplaint.CATEGORIES.contains(ticket.script())
-                        || NeighbourComplaint.in(ticket.script(), ticket.words())
-                                .isPresent()
+                        || accusesHousehold(ticket)
                         || (!ticket.withCompany()
                                 && MatterKind.of(ticket.words(), new TextAnalyses())
                                         .isPrivate()));
+    }
+
+    /** The category is left out, because noise in the square accuses no household. */
+    private static boolean accusesHousehold(KnownTicket ticket) {
+        return ticket.script().equals("neighbour-dispute")
+                || NeighbourComplaint.in("", ticket.words()).isPresent();
     }
 
     /** Returns whether a confidential script is unfinished. A paused one counts, because its answer may come late. */

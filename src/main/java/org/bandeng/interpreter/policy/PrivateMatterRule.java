@@ -59,7 +59,8 @@ record PrivateMatterRule(Turn turn, Situation situation, Clause said, Decision d
         // A report that came in pieces has more words than the message.
         Clause all = said.read(start.request()).contains(said.text()) ? said.read(start.request()) : said;
         // A grumble was asked about, and the answer is a plain fault: 物业光会收钱, then 我车位被占了.
-        boolean explained = !said.contains(all.text()) && said.statesFault() && !Secrecy.isPrivate(said);
+        boolean explained =
+                !said.contains(all.text()) && (said.statesFault() || turn.isChosen()) && !Secrecy.isPrivate(said);
         return Secrecy.scriptFor(all)
                 .filter(any -> !explained)
                 .filter(any -> start.requests().stream().anyMatch(each -> Secrecy.isKeptFrom(all, each.script())))

@@ -251,6 +251,31 @@ class ConversingModelIT {
         assertThat(new ResidentTickets(program, auntLi).each("category")).isEmpty();
     }
 
+    @Test
+    void aFaultAfterAnInsultKeepsTheChosenCategory() {
+        MODEL.chooses("{'do':'Complain'}");
+        auntLi.says("垃圾物业 趁早滚蛋");
+        MODEL.chooses("{'do':'Start','script':'water-power-gas-heating'}");
+
+        auntLi.says("6号楼2单元1602 水跟线一样细 一个礼拜没好好洗澡了");
+
+        assertThat(new ResidentTickets(program, auntLi).each("category")).containsExactly("water-power-gas-heating");
+    }
+
+    @Test
+    void theReasonForDenyingADangerReachesTheTicket() {
+        auntLi.says("水表冻裂了 往外冒水");
+        auntLi.reports("6号楼3单元101 水越来越大了");
+        assertThat(auntLi.says("阀门拧不动 电话13300000101")).contains("有危险");
+
+        auntLi.says("不是 就是水关不住 快来人");
+
+        assertThat(new ResidentTickets(program, auntLi).each("summary"))
+                .singleElement()
+                .asString()
+                .contains("水关不住");
+    }
+
     private static void urges(ResponseDefinitionBuilder wording) {
         MODEL.chooses("{'do':'Urge','target':'t1'}");
         MODEL.answers(REWORD, wording);

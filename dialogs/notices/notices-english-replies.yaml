@@ -46,6 +46,7 @@ english-document-answer: |-
   (Source: {note})
   Still need help? Write "person" to ask our staff.
 english-anger-passed-on: I am sorry that we have upset you. I have passed your words to our staff, who will reply here.
+english-rest-passed-on: I have passed the rest of your question to our staff, who will reply here.
 english-generated-from: '{note}, summarised by AI'
 english-follow-up-unknown: I do not know about that.
 english-side-answer: '{text} (Source: {note})'

@@ -31,7 +31,7 @@ public record Plan(
         Situation situation,
         String text,
         List<Interpretation> readings,
-        List<Result> results,
+        @With List<Result> results,
         @With Map<String, List<FoundAnswer>> answers,
         @Nullable Subject subject,
         boolean suggestsOtherMatter,
@@ -94,6 +94,15 @@ public record Plan(
                                 .contains(feature.name())))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Returns a copy with another decision in the place of one. */
+    public Plan replacing(Decision old, Decision other) {
+        return withResults(results.stream()
+                .map(each -> each.decision().equals(old)
+                        ? new Result(other, each.rules(), each.story(), each.mayBeOtherMatter())
+                        : each)
+                .toList());
     }
 
     public List<Decision> decisions() {

@@ -8,12 +8,14 @@ import org.bandeng.community.Owner;
  * An answer and the name of its source, both for the resident to read.
  *
  * @param generated whether a language model has worded it
+ * @param partial whether the model could answer only some of the questions, so that staff must see to the rest
  */
 public record FoundAnswer(
         String text,
         @With String source,
         boolean generated,
-        @With Owner owner) {
+        @With Owner owner,
+        @With boolean partial) {
 
     /** What a script gets if nothing was found. */
     public static final FoundAnswer NONE = new FoundAnswer("", "");
@@ -32,6 +34,10 @@ public record FoundAnswer(
 
     public FoundAnswer(String text, String source, boolean generated) {
         this(text, source, generated, Owner.EVERYBODY);
+    }
+
+    public FoundAnswer(String text, String source, boolean generated, Owner owner) {
+        this(text, source, generated, owner, false);
     }
 
     public static boolean statesPrice(String text) {

@@ -91,7 +91,17 @@ public class AnswerLookup {
                 })
                 .filter(found -> !found.getValue().isEmpty())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, later) -> first))
-                .map(plan::withAnswers);
+                .map(answers -> withRestForStaff(plan.withAnswers(answers)));
+    }
+
+    /** What a language model has left unanswered must reach a person. Only the likely decision's questions were put to it. */
+    private static Plan withRestForStaff(Plan plan) {
+        Decision likely = plan.likely();
+        boolean partial = plan.answers().values().stream().flatMap(List::stream).anyMatch(FoundAnswer::partial);
+        // Another command would end the question which ticket is meant.
+        return partial && !(likely instanceof Decision.Clarify)
+                ? plan.replacing(likely, likely.withLast(new GeneralCommand.PassOn("rest-passed-on")))
+                : plan;
     }
 
     /** Each question beside another wish is looked up by itself. */

@@ -23,7 +23,7 @@ public final class AnswerSchema {
         return optional(name, type);
     }
 
-    AnswerSchema optional(String name, Map<String, ?> type) {
+    public AnswerSchema optional(String name, Map<String, ?> type) {
         properties.set(name, ChatFormat.JSON.valueToTree(type));
         return this;
     }

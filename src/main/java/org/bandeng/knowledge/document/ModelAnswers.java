@@ -35,6 +35,7 @@ class ModelAnswers {
     private static final Map<String, Object> SCHEMA = new AnswerSchema()
             .required("answer", AnswerSchema.TEXT)
             .required("sources", Map.of("type", "array", "items", Map.of("type", "integer")))
+            .optional("partial", Map.of("type", "boolean"))
             .build();
 
     private static final int MAX_TOKENS = 300;
@@ -78,7 +79,11 @@ class ModelAnswers {
                 .flatMap(reply -> Mono.justOrEmpty(Prompts.read(reply)))
                 .filter(reply -> reply.path("answer").isString())
                 .flatMap(reply -> checked(
-                        masker.unmask(reply.path("answer").asString()).strip(), cited(reply, material.all()), enquiry));
+                                masker.unmask(reply.path("answer").asString()).strip(),
+                                cited(reply, material.all()),
+                                enquiry)
+                        .map(answer -> answer.withPartial(!answer.text().isEmpty()
+                                && reply.path("partial").asBoolean(false))));
     }
 
     private static String system(SourceMaterial material, Masker masker) {

@@ -228,6 +228,20 @@ class ConversingModelIT {
     }
 
     @Test
+    void theRestOfAPartialAnswerGoesToStaff() throws Exception {
+        MODEL.chooses("{'do':'Ask'}");
+        MODEL.answers(
+                ANSWER,
+                FakeModel.completion("{\"answer\": \"地下车位每月200元。有没有空位我说不准。\", \"sources\": [1], \"partial\": true}"));
+
+        assertThat(auntLi.says("地下车位还有空的吗 一个月多少")).startsWith("地下车位每月200元").contains("转给工作人员");
+
+        Clerk clerk = new Clerk(program);
+        clerk.logIn("admin", Staff.PASSWORD);
+        assertThat(clerk.get("/inbox").body()).contains("地下车位还有空的吗");
+    }
+
+    @Test
     void whatTheModelDoesNotFindGoesToStaff() {
         MODEL.chooses("{'do':'Ask'}");
         MODEL.answers(ANSWER, FakeModel.completion("{\"answer\": \"\", \"sources\": []}"));

@@ -282,6 +282,9 @@ english-lines: |-
   方便的话，把那辆车的车牌发给我，好找车主。 => If you can, send me that car's number plate to help us find the owner.
   公共设施 => shared facilities
   在什么位置？ => Where is it?
+  入户维修 => repair in your flat
+  家里哪样东西坏了？ => What is broken in your flat?
+  您家在几号楼几单元几室？ => Which building, unit and room do you live in?
   绿化 => trees and plants
   在什么位置？说最近的楼号就行。 => Where is it? The nearest building number is enough.
   违建占道 => illegal building or obstruction

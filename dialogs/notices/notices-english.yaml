@@ -43,6 +43,7 @@ english-status-merged: is now handled together with another report of the same p
 english-titles: |-
   elevator/lift
   ev-charging/charging
+  home-repair/repair in your flat
   water-power-gas-heating/water and utilities
   property-mgmt/property management
   security-fire/security and fire safety

@@ -6,15 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogFolder;
 import org.bandeng.dialog.yaml.ReleaseArchive;
+import org.bandeng.nlu.TodayList;
 import org.bandeng.support.Tags;
 import org.bandeng.yaml.ProblemsException;
 import org.junit.jupiter.api.Tag;
@@ -191,6 +194,24 @@ class DialogUpdaterTest {
                         .head()
                         .spreads())
                 .anyMatch("任何话"::contains);
+    }
+
+    @Test
+    void anEditedListForTodayLearnsStoredFuelAndAccidents() throws IOException {
+        install(6);
+        edit(
+                "today.yaml",
+                "unlike: [遛狗不拴绳]",
+                "unlike: [遛狗不拴绳]\n  locker: { name: 快递柜, examples: [快递柜坏了, 柜门不弹开, 取不了件] }");
+
+        update();
+
+        TodayList list = DialogRelease.read(folder).understanding().todayList();
+        assertThat(Stream.of("快递柜坏了", "饭店在后门放了几吨甲醇", "上周的车祸伤了两个人"))
+                .map(words -> list.find(words, LocalDate.of(2026, 7, 1))
+                        .map(match -> match.row().id())
+                        .orElse(""))
+                .containsExactly("locker", "fire-risk", "accident");
     }
 
     @Test

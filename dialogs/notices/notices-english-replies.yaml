@@ -86,6 +86,11 @@ english-ask-estate: Which estate is it in? Tell me and I will add it.
 english-ask-estate-among: Which estate is it in? It could be {list}.
 english-estate-missing: I do not know the estate yet, so our dispatchers have it. Tell me the name of the estate and I will add it.
 english-go-ahead: Hello, please go ahead.
+english-greeting-with-ticket: Hello, I am here. If there is anything else, just tell me.
+english-office-telephone: To ask directly, you can call {name} on {phone}.
+english-repeat-answer: 'The same as just now:'
+english-repeat-receipt: I have this message too.
+english-repeat-noted: Got it, that is noted as well.
 english-passed-on-brief: I have passed your message to our staff.
 english-received: Got it. If there is anything else, just tell me.
 english-withdraw-ask: Ticket {ticket.number} ({ticket.title}) is registered and still in hand, and I have noted your message. Do you want to cancel it, so that nobody is sent? Write "yes" to cancel, or "no" to keep it.

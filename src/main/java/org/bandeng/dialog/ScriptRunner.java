@@ -87,7 +87,8 @@ final class ScriptRunner {
         return quiet;
     }
 
-    @Nullable DialogAction effect() {
+    @Nullable
+    DialogAction effect() {
         return action;
     }
 
@@ -193,7 +194,7 @@ final class ScriptRunner {
     private ReplyPart part(ReplyPart.Kind kind, Prompt prompt) {
         Template wording = prompt.variantFor(turn.turns());
         Map<String, String> values = new HashMap<>();
-        Stream.concat(wording.names().stream(), Stream.of("ticket.number", "ticket.office"))
+        Stream.concat(wording.names().stream(), Stream.of("ticket.number", "ticket.office", "ticket.subject"))
                 .forEach(name -> values.put(name, displayText(name)));
         return new ReplyPart(kind, wording, values);
     }
@@ -283,7 +284,8 @@ final class ScriptRunner {
         return words.tapped().startsWith(prefix) ? words.tapped().substring(prefix.length()) : "";
     }
 
-    @Nullable Input takeInput() {
+    @Nullable
+    Input takeInput() {
         Input taken = input;
         input = null;
         return taken;

@@ -174,7 +174,7 @@ class StoryIT extends TownStories {
         auntLi.reports("5号楼1单元楼道灯坏了");
         auntLi.says("另一件事");
 
-        assertThat(auntLi.says("单元门禁坏了")).contains("安防与消防", "5号楼1单元", "改地点");
+        assertThat(auntLi.says("单元门禁坏了")).contains("（门禁，", "5号楼1单元", "改地点");
     }
 
     @Test

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param passedOnAt when the bot last handed words over without being asked to; null if it has not, or was asked to since
  * @param estate null unless there are several estates, and the resident has named one
  * @param danger null unless the resident has lately been asked about danger
+ * @param lastReply null if there has been none
  */
 public record StoredConversation(
         int version,
@@ -48,7 +49,8 @@ public record StoredConversation(
         @With @Nullable StoredSubject subject,
         @With @Nullable Instant passedOnAt,
         @With @Nullable StoredEstate estate,
-        @With @Nullable StoredDanger danger) {
+        @With @Nullable StoredDanger danger,
+        @With @Nullable StoredReply lastReply) {
 
     /**
      * An emergency that a resident reported.
@@ -101,6 +103,7 @@ public record StoredConversation(
             null,
             null,
             null,
+            null,
             null);
 
     public StoredConversation {
@@ -122,12 +125,18 @@ public record StoredConversation(
                 && subject == null
                 && passedOnAt == null
                 && estate == null
-                && danger == null;
+                && danger == null
+                && lastReply == null;
     }
 
     /** Returns the answers that the resident still has in sight. */
     public GivenAnswers answersGiven(Instant now) {
         return answers != null && answers.isRecent(now) ? answers : GivenAnswers.NONE;
+    }
+
+    /** Returns the last reply, if it belongs to the present conversation. */
+    public StoredReply recentReply(Instant now) {
+        return lastReply != null && lastReply.isRecent(now) ? lastReply : StoredReply.NONE;
     }
 
     /** Returns whether the resident has recently reported an emergency and has not called it off. */
@@ -172,7 +181,8 @@ public record StoredConversation(
                 subject,
                 passedOnAt,
                 estate,
-                danger != null && danger.isRecent(now) ? danger : null);
+                danger != null && danger.isRecent(now) ? danger : null,
+                lastReply);
     }
 
     /** Returns the state with the emergency of a ticket, which may have been lost or have grown old. */

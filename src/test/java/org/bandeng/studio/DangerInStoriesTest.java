@@ -99,6 +99,13 @@ class DangerInStoriesTest {
     }
 
     @Test
+    void aStoryWithoutATicketGetsTheQuestionOnceToo() {
+        assertThat(says("小区以前煤气泄漏过", "那次有两个人煤气中毒", "管道到现在没换"))
+                .filteredOn(reply -> reply.contains(QUESTION))
+                .hasSize(1);
+    }
+
+    @Test
     void wordsOfDespairAlwaysGetTheHelpline() {
         says(REPORT, DOUBTFUL, "不是");
 

@@ -78,8 +78,12 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                 && !confirm.question().isAboutCrisis(situation.texts())
                 && (confirm.again()
                         ? !confirm.commands().isEmpty() || context.before().lastQuestion() == null
-                        : !situation.sender().dangersAsked().isEmpty()
-                                && !confirm.any(command -> command.startsReport(situation)));
+                        : !situation.sender().dangersAsked().isEmpty() && !startsAnotherReport(confirm, situation));
+    }
+
+    private static boolean startsAnotherReport(Decision decision, Situation situation) {
+        return decision.any(command -> command.startsReport(situation))
+                && situation.openTicketWithin(KnownTicket.ONE_TALK).isPresent();
     }
 
     /** A yes still raises the alarm, so nothing else may be asked. A further danger gets the number to call. */

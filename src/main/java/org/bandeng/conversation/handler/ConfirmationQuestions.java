@@ -76,9 +76,10 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
     private static boolean isAskedAlready(Decision.Confirm confirm, Situation situation, MessageContext context) {
         return confirm.asks(Confirmation.Kind.DANGER)
                 && !confirm.question().isAboutCrisis(situation.texts())
+                && !situation.sender().dangersAsked().isEmpty()
                 && (confirm.again()
                         ? !confirm.commands().isEmpty() || context.before().lastQuestion() == null
-                        : !situation.sender().dangersAsked().isEmpty() && !startsAnotherReport(confirm, situation));
+                        : !startsAnotherReport(confirm, situation));
     }
 
     private static boolean startsAnotherReport(Decision decision, Situation situation) {

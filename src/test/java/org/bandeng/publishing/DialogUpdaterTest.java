@@ -8,11 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogFolder;
@@ -24,11 +28,28 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Updates the folders that earlier releases really shipped. */
 @Tag(Tags.UPDATES)
 class DialogUpdaterTest {
+
+    /** The last release without the script for repairs in a flat. */
+    private static final int RELEASE_0_7 = 6;
+
+    private static final String OWN_REPAIRS = """
+            dialog: %s
+            title: 入户维修
+            purpose: 登记家里的维修。
+            owner: 物业
+            start: [入户维修]
+            examples: [请师傅来家里一趟]
+            steps:
+              - ticket: open
+                summary: "{request}"
+              - say: 师傅会给您打电话。
+            """;
 
     @TempDir
     private Path folder;
@@ -194,6 +215,39 @@ class DialogUpdaterTest {
                         .head()
                         .spreads())
                 .anyMatch("任何话"::contains);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"home-repair, 1", "door-to-door, 0", "visit-repair, 0"})
+    void anOwnScriptForRepairsKeepsItsStartPhrase(String name, int conflicts) {
+        install(RELEASE_0_7);
+        DialogFileStore.save(folder, name + ".yaml", OWN_REPAIRS.formatted(name));
+
+        update();
+
+        assertThat(update().hasChanges()).isFalse();
+        assertThat(folder.resolve(name + ".yaml")).hasContent(OWN_REPAIRS.formatted(name));
+        assertThat(conflicts().count()).isEqualTo(conflicts);
+        Scripts scripts = DialogRelease.read(folder).scripts();
+        assertThat(scripts.startedBy("入户维修").map(Script::name)).contains(name);
+        assertThat(ScriptChecker.checkChanged(scripts, Set.of("home-repair")).problems())
+                .isEmpty();
+    }
+
+    @Test
+    void repairsInAFlatNeedNoScriptForFacilities() throws IOException {
+        install(RELEASE_0_7);
+        Files.delete(folder.resolve("facilities.yaml"));
+        Files.delete(folder.resolve("facilities.examples.yaml"));
+        edit("routing.yaml", " facilities,", "");
+
+        update();
+
+        assertThat(conflicts().count()).isZero();
+        assertThat(DialogRelease.read(folder).scripts().ticketScripts())
+                .extracting(Script::name)
+                .contains("home-repair")
+                .doesNotContain("facilities");
     }
 
     @Test

@@ -51,6 +51,18 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
                 && !explains(earlier);
     }
 
+    /**
+     * Returns whether a clause of a short message gets its own ticket. Most clauses give the cause or the effect of the one before. A
+     * broken thing that is named says where to go, as an address does: 楼道灯坏了，电梯不动了.
+     */
+    public boolean splitsOff(Earlier earlier) {
+        return leaves(earlier)
+                && (hasCueOrPlace(earlier)
+                        || words.has(Cue.ALSO)
+                        || words.hasAddress()
+                        || (words.statesFault() && hasScript(words::namesThing)));
+    }
+
     /** Nothing less cuts a long text into several tickets. */
     public boolean hasCueOrPlace(Earlier earlier) {
         return isAnnounced(earlier)

@@ -165,6 +165,12 @@ english-tickets-merged: OK. It is one problem. Ticket {number} is now part of ti
 english-no-retaliation: I know this is upsetting, but please do not do that. If it led to a clash, you could be the one held responsible.
 english-survey-declined: OK, I will not ask you about this result again. Sorry to have bothered you. Write any time you need us.
 english-noted-again: I have noted that too.
+english-join-offer: |-
+  A neighbour has reported something similar:
+  {note}
+  If it is the same problem, write "join", and I will put the two tickets together.
+english-join-done: Your ticket {number} is now part of ticket {ticket.number}. I will still tell you of any progress.
+english-join-impossible: I cannot put it together with a neighbour's ticket now. Ticket {ticket.number} goes ahead by itself.
 english-other-matter-offer: If this is a different problem, write "new problem".
 english-category-replaced: It is now handled as "{title}", and should be accepted by {due}.
 english-support-with-staff: I am here. Our staff can read your messages, but may not have been able to answer yet. You can go on and say anything you like.

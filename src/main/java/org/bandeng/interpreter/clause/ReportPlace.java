@@ -238,7 +238,8 @@ public record ReportPlace(MessageReader reader, String category, String report) 
         return reader.read(report, null);
     }
 
-    private boolean isShort() {
+    /** Returns whether the report is so short that a question may come before its ticket. */
+    public boolean isShort() {
         return reader.understanding().analyses().withoutAddress(report).length() <= Clause.SHORT;
     }
 

@@ -53,7 +53,12 @@ class HomeRepairUpdateIT {
                     Files.readString(routing).replace("  - for: [noise", ROUTE + "  - for: [noise")
                             + TRADES_AND_ANSWERS);
 
-            try (TestProgram program = EarlierReleasesIT.start(sample, stores)) {
+            Path people = Files.writeString(
+                    Files.createDirectories(stores.data()).resolve("people.csv"),
+                    "name,role,scope,rank,duty\n赵师傅,综合维修,,1,\n陈秀英,红管家,,1,\n");
+
+            try (TestProgram program =
+                    EarlierReleasesIT.start(sample, stores, "--bandeng.community.import=" + people)) {
                 new SampleStory(
                                 program.address(),
                                 program.bean(Clock.class),

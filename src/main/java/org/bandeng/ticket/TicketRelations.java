@@ -103,7 +103,7 @@ public class TicketRelations {
     /**
      * Merges a resident's ticket into a neighbour's, which they then follow. It gets their words and their priority.
      *
-     * @return the neighbour's ticket; empty unless both are open and ordinary, and the resident's has no agreed visit
+     * @return the neighbour's ticket; empty unless both are open and ordinary, and nobody has accepted the resident's
      */
     @Transactional
     public Mono<Ticket> joinNeighbour(TicketNumber own, TicketNumber neighbours) {
@@ -113,8 +113,11 @@ public class TicketRelations {
                 .filter(ordinary)
                 .flatMap(target -> ticketService
                         .lockAndLoad(own)
-                        .filter(ordinary.and(ticket ->
-                                ticket.comingVisit(ticketService.now()).isEmpty()))
+                        .filter(ordinary.and(ticket -> ticket.allows(TicketAction.ACCEPT)
+                                && ticket.comingVisit(ticketService.now()).isEmpty()))
+                        .flatMap(duplicate -> Objects.equals(duplicate.place(), target.place())
+                                ? Mono.just(duplicate)
+                                : shared.releaseFollowers(duplicate))
                         .flatMap(duplicate -> merges.merge(duplicate, target, Actor.RESIDENT)
                                 .flatMap(kept -> ticketService.apply(
                                         kept,

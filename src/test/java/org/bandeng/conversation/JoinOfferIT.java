@@ -87,6 +87,26 @@ class JoinOfferIT extends TownStories {
     }
 
     @Test
+    void aReportThatSheKeptApartStaysApart() {
+        neighbour.reports(LAMP);
+        auntLi.reports("3号楼2单元楼道灯不亮");
+        auntLi.reports("另外5号楼1单元门口垃圾没人收");
+
+        auntLi.says("一起关注");
+
+        assertThat(openTickets()).isEqualTo(3);
+    }
+
+    @Test
+    void aJobThatIsUnderWayGoesOn() {
+        neighbour.reports(LAMP);
+        wangFang.does(TicketAction.ACCEPT, TestResident.numberIn(auntLi.says(LETTER)), "");
+
+        assertThat(auntLi.says("一起关注")).contains("还是单独给您办");
+        assertThat(openTickets()).isEqualTo(2);
+    }
+
+    @Test
     void aTapCannotMergeSomebodyElsesTicket() {
         neighbour.reports(LAMP);
         TicketNumber own = TestResident.numberIn(auntLi.says(LETTER));

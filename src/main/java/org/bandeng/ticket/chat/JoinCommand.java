@@ -20,15 +20,12 @@ import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.issue.SimilarTickets;
 import org.springframework.stereotype.Component;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** Takes a receipt's offer to join a neighbour's ticket. The ticket is searched again, so a forged tap cannot choose one. */
 @Component
 @RequiredArgsConstructor
 class JoinCommand implements ChatFeature {
-
-    private static final int LATEST_TICKETS = 5;
 
     private final TicketRepository tickets;
     private final SimilarTickets similarTickets;
@@ -48,23 +45,19 @@ class JoinCommand implements ChatFeature {
         return meant(context)
                 .filter(ticket -> ticket.resident().equals(context.sender())
                         && ticket.status().isOpen())
-                .collectList()
-                .filter(own -> !own.isEmpty())
-                .flatMap(own -> Flux.fromIterable(own)
-                        .concatMap(ticket -> join(ticket, context), 0)
-                        .next()
-                        .defaultIfEmpty(Notice.of("join-impossible")
-                                .with("ticket.number", own.getFirst().number())));
+                .flatMap(own -> join(own, context)
+                        .defaultIfEmpty(Notice.of("join-impossible").with("ticket.number", own.number())));
     }
 
-    /** A tap names its receipt's ticket. Typed words mean one of the last day. */
-    private Flux<Ticket> meant(MessageContext context) {
+    /** A tap names its receipt's ticket. Typed words mean the latest, because they may have refused to join with an earlier one. */
+    private Mono<Ticket> meant(MessageContext context) {
         Optional<TicketNumber> tapped = context.content() instanceof InboundMessage.Content.Text text
                 ? TicketNumber.parse(text.choice())
                 : Optional.empty();
         Instant since = clock.instant().minus(Subject.OURS);
-        return tapped.map(number -> tickets.byNumber(number).flux())
-                .orElseGet(() -> tickets.reportedOrFollowedBy(context.sender(), LATEST_TICKETS)
+        return tapped.map(tickets::byNumber)
+                .orElseGet(() -> tickets.reportedOrFollowedBy(context.sender(), 1)
+                        .next()
                         .filter(ticket -> ticket.openedAt().isAfter(since)));
     }
 

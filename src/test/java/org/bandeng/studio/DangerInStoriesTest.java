@@ -106,6 +106,13 @@ class DangerInStoriesTest {
     }
 
     @Test
+    void anUnsureAnswerGetsTheNumberAgain() {
+        says(REPORT, DOUBTFUL);
+
+        assertThat(talk.say("我也不太确定").reply()).contains("119");
+    }
+
+    @Test
     void wordsOfDespairAlwaysGetTheHelpline() {
         says(REPORT, DOUBTFUL, "不是");
 

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Confirmation.Kind;
 import org.bandeng.interpreter.KnownTicket;
@@ -95,6 +96,7 @@ record ConfirmationRules(Turn turn, Situation situation, Clause said, Decision d
         return asked.kind() == Kind.DANGER
                 && !asked.isAboutCrisis(situation.texts())
                 && said.length() > LONGEST_UNCLEAR_ANSWER
+                && !AnswerPatterns.isUnsure(said.text())
                 && turn.readings().probabilityOf(Verb.NO_DANGER) < Thresholds.SURE;
     }
 

@@ -119,7 +119,12 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
     private boolean retellsDanger() {
         return message.alarm().isEmpty()
                 && situation.sender().dangersAsked().containsAll(message.hazards())
-                && (turn.said().isPastOrSupposed() || !message.mayTellOfHarm());
+                && (turn.said().isPastOrSupposed() || (!message.mayTellOfHarm() && !hasChosenAlarm()));
+    }
+
+    /** A language model may know a danger that has none of our words. */
+    private boolean hasChosenAlarm() {
+        return turn.isChosen() && readings.probabilityOf(Verb.RAISE_ALARM) > 0;
     }
 
     /** An unanswered question stays open, because people finish their story before they read the replies. */

@@ -110,7 +110,7 @@ public final class UpdatePlan {
         }
     }
 
-    /** A new script leaves a start phrase to the office's own script that has it. The account's menu may send that phrase. */
+    /** A new script leaves a start phrase to the script that the office has given it. The account's menu may send that phrase. */
     private String withoutTakenStarts(String file, String ours) {
         if (isInstallation() || !DialogFiles.isScript(file)) {
             return ours;
@@ -118,8 +118,11 @@ public final class UpdatePlan {
         List<String> starts = startsOf(ours);
         List<String> free = new ArrayList<>(starts);
         office.forEach((name, text) -> {
-            if (DialogFiles.isScript(name) && !shipped.containsKey(name) && !bases.wasDelivered(name)) {
-                free.removeAll(startsOf(text));
+            if (DialogFiles.isScript(name)) {
+                List<String> delivered = bases.of(name, TextMerge.normalized(text))
+                        .map(UpdatePlan::startsOf)
+                        .orElse(List.of());
+                free.removeIf(start -> startsOf(text).contains(start) && !delivered.contains(start));
             }
         });
         return ours.replace("\nstart: " + starts, "\nstart: " + free);

@@ -235,6 +235,19 @@ class DialogUpdaterTest {
     }
 
     @Test
+    void aStartPhraseThatTheOfficeGaveAShippedScriptStaysThere() throws IOException {
+        install(RELEASE_0_7);
+        edit("facilities.yaml", "start: [健身器材, 公共设施]", "start: [健身器材, 公共设施, 入户维修]");
+
+        update();
+
+        Scripts scripts = DialogRelease.read(folder).scripts();
+        assertThat(scripts.startedBy("入户维修").map(Script::name)).contains("facilities");
+        assertThat(ScriptChecker.checkChanged(scripts, Set.of("home-repair")).problems())
+                .isEmpty();
+    }
+
+    @Test
     void repairsInAFlatNeedNoScriptForFacilities() throws IOException {
         install(RELEASE_0_7);
         Files.delete(folder.resolve("facilities.yaml"));

@@ -52,8 +52,8 @@ place-missing: 还差具体地点，告诉我就能补上。
 ask-place: 具体在哪里？告诉我就能补上。
 ask-building: 是几号楼几单元？告诉我就能补上。
 ask-unit: 是几单元？告诉我就能补上。
-ask-room: 您家的房号是多少？告诉我就能补上。
-ask-flat: 您家在几号楼几单元几室？告诉我就能补上。
+ask-room: 房号是多少？告诉我就能补上。
+ask-flat: 是几号楼几单元几室？告诉我就能补上。
 # 有几个小区，又不知道是哪一个的时候。
 ask-estate: 是哪个小区？告诉我就能补上。
 ask-estate-among: 是哪个小区：{list}？

@@ -82,8 +82,8 @@ english-place-missing: The exact place is still missing. Tell me and I will add 
 english-ask-place: Where exactly is it? Tell me and I will add it.
 english-ask-building: Which building and unit is it? Tell me and I will add it.
 english-ask-unit: Which unit is it? Tell me and I will add it.
-english-ask-room: What is your room number? Tell me and I will add it.
-english-ask-flat: Which building, unit and room do you live in? Tell me and I will add it.
+english-ask-room: What is the room number? Tell me and I will add it.
+english-ask-flat: Which building, unit and room is it? Tell me and I will add it.
 english-ask-estate: Which estate is it in? Tell me and I will add it.
 english-ask-estate-among: Which estate is it in? It could be {list}.
 english-estate-missing: I do not know the estate yet, so our dispatchers have it. Tell me the name of the estate and I will add it.

@@ -64,7 +64,7 @@ facts:
     not: "基金|资金|赔|退|多少|好多钱"
     local: true
     # After a report, the fact answers 要钱吗 for these categories.
-    categories: [facilities, home-repair, lighting, elevator, road-drainage, water-power-gas-heating]
+    categories: [facilities, lighting, elevator, road-drainage, water-power-gas-heating]
   property-fee:
     all: ["(?:物业|物管|(?<![车位圾修])管理)(?:服务|管理)?[费废]|物业.{0,3}收费", "多少|几[块毛多钱]|好多|标准|单价|价格|[啥么]价|(?:怎么|咋|如何)(?:收|算|计)"]
     not: "欠|滞纳|违约|打折|优惠|减免|少交|商铺|门面|车位|涨|电话|多少号"

@@ -16,11 +16,11 @@ class HomeRepairTest {
 
     @ParameterizedTest
     @CsvSource({
-        "3号楼2单元我家衣柜的柜门掉了, 您家的房号是多少, 501",
-        "3号楼2单元5楼我家衣柜的柜门掉了, 您家的房号是多少, 501室",
+        "3号楼2单元我家衣柜的柜门掉了, 房号是多少, 501",
+        "3号楼2单元5楼我家衣柜的柜门掉了, 房号是多少, 501室",
         "3号楼501我家衣柜的柜门掉了, 是几单元, 2单元",
-        "3号楼我家衣柜的柜门掉了, 您家在几号楼几单元几室, 2单元501",
-        "衣柜的柜门昨天晚上掉下来了，合页也变形了，自己装了半天装不上, 您家在几号楼几单元几室, 3号楼2单元501"
+        "3号楼我家衣柜的柜门掉了, 是几号楼几单元几室, 2单元501",
+        "衣柜的柜门昨天晚上掉下来了，合页也变形了，自己装了半天装不上, 是几号楼几单元几室, 3号楼2单元501"
     })
     void theReceiptAsksForTheRestOfTheAddress(String report, String question, String answer) {
         assertThat(talk.say(report).reply()).contains("登记好了", question);

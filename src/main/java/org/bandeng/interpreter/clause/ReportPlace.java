@@ -245,7 +245,7 @@ public record ReportPlace(MessageReader reader, String category, String report) 
 
     /** The first clause with a hint counts, because a story goes on to tell whose flat suffers. A lift is indoors, also 小区里. */
     private boolean isIndoors() {
-        return HomeRepair.is(category)
+        return (HomeRepair.is(category) && PlaceHint.in(report) != PlaceHint.ELSEWHERE)
                 || Clauses.of(report.replace("小区里", "")).stream()
                         .map(PlaceHint::in)
                         .filter(hint -> hint != PlaceHint.NONE)

@@ -34,14 +34,14 @@ steps:
       - say: 登记好了，编号 {ticket.number}（{about}）。{ticket.office}最晚{ticket.due}接单。
       - say: 有进展我告诉您。
         as: promise
-      # 看得见的才提照片。不提的：多半看不见的几类事，看不见的几样东西，还有说到声音、气味的。
+      # 看得见的才提照片。不提的：多半看不见的几类事，和看不见的几样东西。
       - set: unseen
         to: >-
           (ticket.subject == ""
-          ? ticket.category in ["noise", "property-mgmt", "other", "water-power-gas-heating", "elevator", "security-fire"]
-          : ticket.subject in ["停水或水小", "停电或跳闸", "燃气", "暖气", "热水器", "插座", "油烟", "门禁", "对讲机", "门铃", "空调", "冰箱",
+          ? ticket.category in ["noise", "pets", "neighbour-dispute", "property-mgmt", "other", "water-power-gas-heating", "elevator", "security-fire"]
+          : ticket.subject in ["停水或水小", "停电或跳闸", "燃气", "暖气", "热水器", "插座", "油烟", "异味", "门禁", "对讲机", "门铃", "空调", "冰箱",
           "电梯停运", "电梯异响", "电梯抖动", "电梯通风", "电梯刷卡", "电梯紧急呼叫", "充电费", "停车费"])
-          || request.matches("[味臭吵响叫]|噪|声音|smell|stink|nois|bark") ? "yes" : ""
+          ? "yes" : ""
       - when: unseen == ""
         then:
           - say: 有照片直接发来就行。

@@ -133,14 +133,15 @@ public class TicketFormatter {
                 + visit(ticket, texts);
     }
 
-    /** The summary also has the answer to the question what is wrong. After a correction, it is not known which thing is meant. */
+    /** The summary also has the answer to the question what is wrong. Later additions do not count, and after a correction, it is not known which thing is meant. */
     private String subject(Ticket ticket) {
         return dialogs.scripts()
                 .named(ticket.category())
                 .filter(_ -> !ticket.summary().contains(TicketCorrections.CORRECTION))
                 .map(script -> script.head().subjects())
                 .filter(subjects -> !subjects.names().isEmpty())
-                .map(subjects -> subjects.firstIn(nameMask.apply(ticket.summary())))
+                .map(subjects ->
+                        subjects.firstIn(nameMask.apply(ticket.summary().split("；", 2)[0])))
                 .orElse("");
     }
 

@@ -87,8 +87,7 @@ final class ScriptRunner {
         return quiet;
     }
 
-    @Nullable
-    DialogAction effect() {
+    @Nullable DialogAction effect() {
         return action;
     }
 
@@ -284,8 +283,7 @@ final class ScriptRunner {
         return words.tapped().startsWith(prefix) ? words.tapped().substring(prefix.length()) : "";
     }
 
-    @Nullable
-    Input takeInput() {
+    @Nullable Input takeInput() {
         Input taken = input;
         input = null;
         return taken;

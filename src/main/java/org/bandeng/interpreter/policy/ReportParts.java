@@ -21,8 +21,8 @@ import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 
 /**
- * Gives a part of a message its own ticket only if it has its own problem, and its own address or a cue. The other parts stay with a
- * report.
+ * Gives a part of a message its own ticket only if it has its own problem, and its own address or a cue; see {@link
+ * NewMatter#splitsOff}. The other parts stay with a report.
  */
 record ReportParts(Turn turn, Situation situation, Clause said, Decision decision) {
 

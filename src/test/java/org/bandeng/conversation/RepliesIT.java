@@ -82,7 +82,7 @@ class RepliesIT extends TownStories {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"有人吗？？？", "你好", "在吗"})
+    @ValueSource(strings = {"有人吗？？？", "有人在吗", "你好", "在吗"})
     void aGreetingGetsTheOpenTicketsState(String greeting) {
         assertThat(auntLi.says(greeting)).doesNotContain("编号");
         String number = auntLi.reports(LAMP).toString();
@@ -91,7 +91,7 @@ class RepliesIT extends TownStories {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"我是某某路66号某小区的居民", "我是长江路66号幸福里小区的居民", "本人是人民东路200号锦绣家园小区住户"})
+    @ValueSource(strings = {"幸福里小区居民", "我是某某路66号某小区的居民", "我是长江路66号幸福里小区的居民", "本人是人民东路200号锦绣家园小区住户"})
     void anIntroductionGetsGoAhead(String introduction) {
         assertThat(auntLi.says(introduction)).isEqualTo("您好，您请讲。");
     }

@@ -193,7 +193,13 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
         return hasScript(script -> isOtherKind(earlier)
                 ? !script.head().inPassing() || !words.mayBeAnger()
                 : script.isConcrete()
+                        && !repeats(earlier)
                         && (words.namesThing(script) || words.place().named()));
+    }
+
+    /** A letter often begins with the words of its title. */
+    private boolean repeats(Earlier earlier) {
+        return words.parts().stream().allMatch(part -> earlier.words.contains(part.text()));
     }
 
     /** 工地的灯光整夜照着 takes up a word of the complaint about the 工地, and names no fault of its own. */

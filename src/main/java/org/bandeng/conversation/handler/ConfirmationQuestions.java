@@ -87,12 +87,12 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                 && situation.openTicketWithin(KnownTicket.ONE_TALK).isPresent();
     }
 
-    /** A yes still raises the alarm, so nothing else may be asked. A further danger gets the number to call. */
+    /** A yes still raises the alarm, so nothing else may be asked. All but a plain piece of the story get the number to call. */
     private static TurnResult withoutAsking(Decision.Confirm confirm, NotificationTexts texts, TurnResult before) {
         TurnResult rest = NewReport.beforeOtherQuestion(before, texts)
                 .without(ReplyPart.Kind.LEAD_IN)
                 .without(ReplyPart.Kind.QUESTION);
-        return confirm.again() && !rest.reply().isEmpty()
+        return confirm.again() && !rest.reply().isEmpty() && confirm.all(Command::addsWords)
                 ? rest
                 : rest.with(texts.part(ReplyPart.Kind.ADVICE, "danger-unanswered", phone(confirm.question(), texts)));
     }

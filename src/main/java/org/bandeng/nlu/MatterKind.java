@@ -30,7 +30,6 @@ public enum MatterKind {
             "ev-charging",
             "facilities",
             "greening",
-            "home-repair",
             "lighting",
             "neighbour-dispute",
             "noise",

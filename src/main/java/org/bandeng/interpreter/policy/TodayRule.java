@@ -122,11 +122,13 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
     }
 
     /**
-     * A later sentence about something else than the main problem counts only if it surely names a row. It may be long, or tell of the
-     * past: a letter about fumes mentions the stored fuel, and one about parking last week's accident.
+     * The main problem decides. A later sentence about something else only adds weight to it, unless it plainly reports a listed fault
+     * in a few words.
      */
     private boolean counts(Clause sentence, Match match, String category) {
-        return category.isEmpty() || !(isGeneral(category) || Problems.isUnlike(sentence, category)) || match.isSure();
+        return category.isEmpty()
+                || !(isGeneral(category) || Problems.isUnlike(sentence, category))
+                || (match.isSure() && isClearReport(sentence, match) && !sentence.isPastOrSupposed());
     }
 
     private boolean isGeneral(String category) {
@@ -181,8 +183,7 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
                 : news(ticket.words(), words)
                         .filter(_ -> !onlyAsks(ticket.words(), words))
                         .filter(match -> words.isChat() || !turn.isInStory() || counts(words, match, ticket.script()))
-                        .filter(match -> words.statesFault()
-                                || (match.isSure() && !words.isShort())
+                        .filter(any -> words.statesFault()
                                 || words.probability(label -> label.isSmallTalk() || label.isAside())
                                         < Thresholds.SMALL_TALK);
     }
@@ -209,7 +210,7 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
         return decision.each(FollowUpCommand.class)
                 .filter(about -> about.ticket().equals(ticket))
                 .map(about -> said.read(about.words()))
-                .reduce((first, next) -> first.today().isEmpty() && next.today().isPresent() ? next : first)
+                .findFirst()
                 .orElseGet(() -> decision.each(DialogCommand.Start.class)
                         .filter(turn::startsReport)
                         .flatMap(start -> start.requests().stream())

@@ -128,7 +128,10 @@ public final class Holders {
                 && !criteria.aboutCompany()
                 && levelByEmployer(person, place).equals(Optional.of(Level.COMMUNITY))
                 && organisations.companyAt(place).isPresent()
-                && rules.deadlines().routing().chosenFor(criteria.kind().id()).isEmpty()
+                && !rules.deadlines()
+                        .routing()
+                        .trades()
+                        .containsKey(criteria.kind().id())
                 && rules.route(criteria).filter(rule -> !rule.role().isEmpty()).isEmpty();
     }
 

@@ -5,7 +5,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中
+      ticket.line: 编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中
       reply: done
       ticket.status: "in-progress"
     turns:
@@ -20,7 +20,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中
+      ticket.line: 编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中
       reply: done
       ticket.status: resolved
     outcome:
@@ -45,7 +45,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中
+      ticket.line: 编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中
       reply: undone
       ticket.status: resolved
     outcome:
@@ -65,7 +65,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中
+      ticket.line: 编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中
       reply: undone
       ticket.status: closed
     turns:
@@ -82,14 +82,14 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中
+      ticket.line: 编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中
       reply: urge
       ticket.status: dispatched
     turns:
       - resident: 还没来
         does: [Urge]
         bot:
-          - 让您久等了，我已经替您催了幸福里物业。编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中。着急就回复“人工”。
+          - 让您久等了，我已经替您催了幸福里物业。编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中。着急就回复“人工”。
 
   - case: 已经完结的问一句
     on: "follow-up"
@@ -97,13 +97,13 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中
+      ticket.line: 编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中。
       reply: urge
       ticket.status: closed
     turns:
       - resident: 怎么样了
         bot:
-          - 编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中
+          - 编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中。
 
   - case: 照片
     on: "follow-up"
@@ -111,7 +111,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中
+      ticket.line: 编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中
       reply: picture
       ticket.status: "in-progress"
     turns:
@@ -126,13 +126,13 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中
+      ticket.line: 编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中。
       reply: choice
       ticket.status: "in-progress"
     turns:
       - resident: 第二个
         bot:
-          - 编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中
+          - 编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中。
 
   - case: 补充情况
     on: "follow-up"
@@ -154,7 +154,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修（幸福里3号楼2单元，11月23日）：处理中
+      ticket.line: 编号 1013，幸福里3号楼2单元的楼道灯是11月23日登记的，目前处理中
       reply: words
       ticket.status: dispatched
     turns:
@@ -349,7 +349,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.status: dispatched
       ticket.due: 今天17:30
       ticket.done: 后天12:00
@@ -366,7 +366,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.status: dispatched
       ticket.due: 今天17:30
       ticket.done: 后天12:00
@@ -374,7 +374,7 @@ stories:
     turns:
       - resident: 反映多少次了没人管
         bot:
-          - 对不起，给您添堵了。您的话记到编号 1013（照明报修）上，也标给工作人员了，请他们专门看一下再答复您。现在的情况：照明报修：已派单
+          - 对不起，给您添堵了。您的话记到编号 1013（照明报修）上，也标给工作人员了，请他们专门看一下再答复您。现在的情况：照明报修目前已派单。
 
   - case: 生气，已经办结
     on: "follow-up"
@@ -382,7 +382,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.status: resolved
       ticket.due: 今天17:30
       ticket.done: 后天12:00
@@ -398,7 +398,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.status: dispatched
       ticket.due: 今天17:30
       ticket.done: 后天12:00
@@ -414,7 +414,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 停车问题
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 停车问题：已派单
+      ticket.line: 编号 1013，停车问题目前已派单
       ticket.status: dispatched
       ticket.due: 明天上午
       ticket.today: "true"
@@ -433,7 +433,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.status: dispatched
       ticket.due: 今天17:30
       ticket.done: 后天12:00
@@ -443,4 +443,4 @@ stories:
       - resident: 快点来啊
         does: [Urge]
         bot:
-          - 知道您着急，我已经替您催了幸福里物业。编号 1013 照明报修：已派单。
+          - 知道您着急，我已经替您催了幸福里物业。编号 1013，照明报修目前已派单。

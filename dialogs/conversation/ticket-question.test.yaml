@@ -4,21 +4,21 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.due: 今天17:30
       ticket.done: 后天12:00
       asks: registered
     turns:
       - resident: 登记了吧？
         bot:
-          - 登记上了，编号 1013 照明报修：已派单。
+          - 登记上了，编号 1013，照明报修目前已派单。
 
   - case: 问几天能来，还没接单
     given:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.due: 今天17:30
       ticket.done: 后天12:00
       asks: when
@@ -32,7 +32,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.assignee: 赵师傅
       ticket.due: 今天17:30
       ticket.done: 后天12:00
@@ -47,7 +47,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.due: 今天17:30
       ticket.done: 后天12:00
       asks: when
@@ -56,28 +56,28 @@ stories:
       - resident: 得几天能来人
         does: [Urge]
         bot:
-          - 让您久等了，这件事已经过了时限，我替您催了幸福里物业。编号 1013 照明报修：已派单。
+          - 让您久等了，这件事已经过了时限，我替您催了幸福里物业。编号 1013，照明报修目前已派单。
 
   - case: 问几天能来，说不准
     given:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：等待中
+      ticket.line: 编号 1013，照明报修目前等待中。
       ticket.due: 今天17:30
       ticket.done: ""
       asks: when
     turns:
       - resident: 得几天
         bot:
-          - 编号 1013 照明报修：等待中
+          - 编号 1013，照明报修目前等待中。
 
   - case: 问收费，社区写了答案
     given:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.due: 今天17:30
       ticket.done: 后天12:00
       asks: cost
@@ -92,7 +92,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.due: 今天17:30
       ticket.done: 后天12:00
       asks: cost
@@ -107,7 +107,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.due: 今天17:30
       ticket.done: 后天12:00
       asks: be-at-home
@@ -122,7 +122,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.due: 今天17:30
       ticket.done: 后天12:00
       asks: be-at-home
@@ -137,7 +137,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.due: 今天17:30
       ticket.done: 后天12:00
       asks: who
@@ -152,7 +152,7 @@ stories:
       ticket.number: "1013"
       ticket.title: 照明报修
       ticket.office: 幸福里物业
-      ticket.line: 编号 1013 照明报修：已派单
+      ticket.line: 编号 1013，照明报修目前已派单
       ticket.due: 今天17:30
       ticket.done: 后天12:00
       asks: who

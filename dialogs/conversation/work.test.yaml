@@ -49,7 +49,7 @@ stories:
       - resident: 接单
         does: [Work accept]
         bot:
-          - 这一单现在不能接：编号 1013
+          - 这一单现在不能接：编号 1013。
 
   - case: 手上有两单，问是哪一单
     given:
@@ -92,7 +92,7 @@ stories:
       - resident: 出发
         does: [Work start]
         bot:
-          - 这一单现在不能这样办：编号 1013
+          - 这一单现在不能这样办：编号 1013。
 
   - case: 写进展
     given:
@@ -119,7 +119,7 @@ stories:
       - resident: 进展 1013 配件明天到
         does: [Work note 配件明天到]
         bot:
-          - 这一单现在不能这样办：编号 1013
+          - 这一单现在不能这样办：编号 1013。
 
   - case: 退回
     given:
@@ -146,7 +146,7 @@ stories:
       - resident: 退回 1013 在外地
         does: [Work decline 在外地]
         bot:
-          - 这一单现在不能这样办：编号 1013
+          - 这一单现在不能这样办：编号 1013。
 
   - case: 转给别人
     given:
@@ -223,7 +223,7 @@ stories:
       - resident: 办结 1013 换了新灯泡
         does: [Work resolve 换了新灯泡]
         bot:
-          - 这一单现在不能这样办：编号 1013
+          - 这一单现在不能这样办：编号 1013。
 
   - case: 办不了，说明原因
     given:
@@ -286,7 +286,7 @@ stories:
       - resident: 办结 1013 灯换好了
         does: [Work resolve 灯换好了]
         bot:
-          - 这一单还有别的单位没办完，等他们办完再办结：编号 1013
+          - 这一单还有别的单位没办完，等他们办完再办结：编号 1013。
 
   - case: 现场照片暂时没有，先不办结
     given:
@@ -326,7 +326,7 @@ stories:
       - resident: 办不了 1013 这不归我们管
         does: [Work explain 这不归我们管]
         bot:
-          - 这一单现在不能这样办：编号 1013
+          - 这一单现在不能这样办：编号 1013。
 
   - case: 等配件
     given:
@@ -373,7 +373,7 @@ stories:
       - resident: 两天
         does: [Work wait-office 等自来水公司]
         bot:
-          - 这一单现在不能这样办：编号 1013
+          - 这一单现在不能这样办：编号 1013。
 
   - case: 结果没说清楚
     given:
@@ -444,7 +444,7 @@ stories:
       - resident: 照片
         does: [Work photo]
         bot:
-          - 照片没有记上：编号 1013
+          - 照片没有记上：编号 1013。
 
   - case: 给居民捎话
     given:
@@ -504,4 +504,4 @@ stories:
       - resident: 行，那就下午三点
         does: [Work tell-resident 行，那就下午三点]
         bot:
-          - 这句话没有转成：编号 1013
+          - 这句话没有转成：编号 1013。

@@ -52,12 +52,22 @@ place-missing: 还差具体地点，告诉我就能补上。
 ask-place: 具体在哪里？告诉我就能补上。
 ask-building: 是几号楼几单元？告诉我就能补上。
 ask-unit: 是几单元？告诉我就能补上。
+ask-room: 房号是多少？告诉我就能补上。
+ask-flat: 是几号楼几单元几室？告诉我就能补上。
 # 有几个小区，又不知道是哪一个的时候。
 ask-estate: 是哪个小区？告诉我就能补上。
 ask-estate-among: 是哪个小区：{list}？
 estate-missing: 还不知道是哪个小区，先交给派单员了。告诉我小区名就能补上。
 # 居民只写了称呼或者自我介绍。
 go-ahead: 您好，您请讲。
+# 有事还没办完的居民打招呼：这一句后面接着说那件事办到哪一步。
+greeting-with-ticket: 您好，我在。有别的事直接说就行。
+# 居民要找人，或者连着两次只听到“记下了”。{name} 是管这件事的单位；一个号码只说一次，没填号码就不说。
+office-telephone: 想直接问，可以打{name}的电话：{phone}。
+# 不用原话连回两遍。再问一遍的，前面加 repeat-answer；别的加 repeat-receipt；“这句也记上了”换成 repeat-noted。
+repeat-answer: 和刚才一样：
+repeat-receipt: 这条也收到了。
+repeat-noted: 收到，一起记下了。
 
 # 哪一类都不像的话，交给工作人员看。居民写的不是中文时，再加上英文的那句。
 passed-on: 这句话我没看明白，已经记下，转给工作人员了，有需要他们会在这里回复您。有危险别等，马上打电话：急救 120，火警 119，报警 110。

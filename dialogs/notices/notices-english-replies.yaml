@@ -82,10 +82,17 @@ english-place-missing: The exact place is still missing. Tell me and I will add 
 english-ask-place: Where exactly is it? Tell me and I will add it.
 english-ask-building: Which building and unit is it? Tell me and I will add it.
 english-ask-unit: Which unit is it? Tell me and I will add it.
+english-ask-room: What is the room number? Tell me and I will add it.
+english-ask-flat: Which building, unit and room is it? Tell me and I will add it.
 english-ask-estate: Which estate is it in? Tell me and I will add it.
 english-ask-estate-among: Which estate is it in? It could be {list}.
 english-estate-missing: I do not know the estate yet, so our dispatchers have it. Tell me the name of the estate and I will add it.
 english-go-ahead: Hello, please go ahead.
+english-greeting-with-ticket: Hello, I am here. If there is anything else, just tell me.
+english-office-telephone: To ask directly, you can call {name} on {phone}.
+english-repeat-answer: 'The same as just now:'
+english-repeat-receipt: I have this message too.
+english-repeat-noted: Got it, that is noted as well.
 english-passed-on-brief: I have passed your message to our staff.
 english-received: Got it. If there is anything else, just tell me.
 english-withdraw-ask: Ticket {ticket.number} ({ticket.title}) is registered and still in hand, and I have noted your message. Do you want to cancel it, so that nobody is sent? Write "yes" to cancel, or "no" to keep it.
@@ -158,6 +165,12 @@ english-tickets-merged: OK. It is one problem. Ticket {number} is now part of ti
 english-no-retaliation: I know this is upsetting, but please do not do that. If it led to a clash, you could be the one held responsible.
 english-survey-declined: OK, I will not ask you about this result again. Sorry to have bothered you. Write any time you need us.
 english-noted-again: I have noted that too.
+english-join-offer: |-
+  A neighbour has reported something similar:
+  {note}
+  If it is the same problem, write "join", and I will put the two tickets together.
+english-join-done: Your ticket {number} is now part of ticket {ticket.number}. I will still tell you of any progress.
+english-join-impossible: I cannot put it together with a neighbour's ticket now. Ticket {ticket.number} goes ahead by itself.
 english-other-matter-offer: If this is a different problem, write "new problem".
 english-category-replaced: It is now handled as "{title}", and should be accepted by {due}.
 english-support-with-staff: I am here. Our staff can read your messages, but may not have been able to answer yet. You can go on and say anything you like.
@@ -282,6 +295,9 @@ english-lines: |-
   方便的话，把那辆车的车牌发给我，好找车主。 => If you can, send me that car's number plate to help us find the owner.
   公共设施 => shared facilities
   在什么位置？ => Where is it?
+  入户维修 => repair in your flat
+  家里哪样东西坏了？ => What is broken in your flat?
+  您家在几号楼几单元几室？ => Which building, unit and room do you live in?
   绿化 => trees and plants
   在什么位置？说最近的楼号就行。 => Where is it? The nearest building number is enough.
   违建占道 => illegal building or obstruction

@@ -43,6 +43,7 @@ english-status-merged: is now handled together with another report of the same p
 english-titles: |-
   elevator/lift
   ev-charging/charging
+  home-repair/repair in your flat
   water-power-gas-heating/water and utilities
   property-mgmt/property management
   security-fire/security and fire safety
@@ -121,6 +122,7 @@ english-exact-restore-words: restore/restore it/restore ticket/undo
 english-exact-all-words: both/all/all of them/both of them
 english-exact-danger-words: help/emergency/it's an emergency/please help/hurry
 english-exact-no-danger-words: no/nope/no danger/not an emergency/no emergency/it's not an emergency/nobody is hurt/no one is hurt/nobody is in danger/no one is in danger/everyone is fine/everyone is safe/false alarm/I'm fine/we're fine
+english-exact-join-words: join
 english-exact-other-matter-words: new problem/another problem/different problem/new issue/separate issue/separate problem/a separate problem/it's a separate problem/it's a different problem/new report
 # 只有这些词的话不改语言，也不登记。
 english-courtesy-words: thank you/very much/so much/a lot/got it/no problem/good morning/good afternoon/good evening/good night/well done/good job/great job/for your help/for the help/see you/I see/ok/okay/thanks/thx/cheers/very/good/great/nice/fine/perfect/cool/sure/yes/no/bye/goodbye/hello/hi/hey/help

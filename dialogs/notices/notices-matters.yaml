@@ -1,5 +1,12 @@
 # 一件事一张单：合并工单时说的话，和机器人数“有几件事”时留意的字眼。
 tickets-merged: 好的，是一件事。编号 {number} 已经并到编号 {ticket.number}（{ticket.title}），由{ticket.office}接着办。
+# 话长的、只说到小区的、问了没回的，先登记，再提邻居那一单。{text} 是 join-words 的第一个。
+join-offer: |-
+  邻居也反映过类似的事：
+  {note}
+  如果是一回事，就说“{text}”，我把两单合到一起。
+join-done: 合到一起了：您的编号 {number} 并进了编号 {ticket.number}，有进展照样告诉您。
+join-impossible: 这次没法和邻居的合到一起，编号 {ticket.number} 还是单独给您办。
 # 居民说要自己去堵车、砸东西。
 no-retaliation: 您消消气，先别这么做，起了冲突反倒要您担责任。
 # 居民接着说，话记在刚才那件事上。第二句起只回 noted-again；可能是别的事，再加一句 other-matter-offer，一件事只说一次。
@@ -10,6 +17,8 @@ category-replaced: 改按“{title}”办，最晚{due}接单。
 # 以 -words 结尾的不是说给居民的话。居民的话里带着其中一个就算，用 / 隔开。
 # 整句只有这几个字，就把刚才记下的话单独登记。第一个写在 other-matter-offer 里。
 other-matter-words: 另一件事/是另一件事/这是另一件事/另外一件事/是别的事/我说的是另一件事/单独登记
+# 整句只有这几个字，就把刚登记的事并进邻居那一单。
+join-words: 一起关注
 # 一句短话里带着它，说的就是又一件事：电梯也坏了。
 also-words: 也/还/亦
 # 两张单其实是一件事。

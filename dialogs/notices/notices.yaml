@@ -243,9 +243,12 @@ status-explained: 已说明原因
 status-unconfirmed: 已结束，未确认
 status-withdrawn: 已撤回
 status-merged: 已并入另一单
-until-accepted: （{ticket.office}，最晚{due}接单{next}）
-until-resolved: （{ticket.office}，最晚{due}办好{next}）
-until-continued: （{ticket.office}，最晚{due}接着办）
+# 一张单办到哪一步。{title} 是哪样东西或者哪类事，{ticket.status} 是上面的一句，接着下面 until- 开头的一句。
+ticket-line: "{place}的{title}是{time}登记的，目前{ticket.status}"
+ticket-line-no-place: "{title}是{time}登记的，目前{ticket.status}"
+until-accepted: ，{ticket.office}最晚{due}接单{next}
+until-resolved: ，{ticket.office}最晚{due}办好{next}
+until-continued: ，{ticket.office}最晚{due}接着办
 until-next: ，过时报{next}
 level-building: 楼栋
 level-compound: 小区

@@ -7,12 +7,17 @@ start: [停水, 停电, 漏水, 暖气, 水管]
 spreads: [停水, 停电, 停气, 停暖, 没水, 没电, 没气]
 about: [停水, 停电, 水管, 漏水, 暖气, 燃气, 没水, 没电]
 subjects:
-  - 停水 没水 断水 水压 水小
-  - 停电 没电 断电 跳闸
+  - 停水或水小 停水 没水 断水 水压 水小
+  - 停电或跳闸 停电 没电 断电 跳闸
   - 漏水 渗水 滴水 爆管 漏雨
   - 水质 发黄 浑 水黄
   - 燃气 停气 没气 天然气 煤气
   - 暖气 供暖 地暖 停暖
+  - 马桶 坐便
+  - 水龙头 龙头
+  - 花洒 淋浴头
+  - 热水器
+  - 插座
 english examples: [there is no water, no hot water, the water pressure is low, the shower has no pressure]
 steps:
   - when: vague

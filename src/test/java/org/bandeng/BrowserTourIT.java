@@ -78,7 +78,7 @@ class BrowserTourIT {
             desk.awaitWords("#panel", "已解决");
             desk.photograph("ticket-rated-desktop");
             phone.says("查进度");
-            phone.awaitWords("#chat", "编号 " + number + " 照明报修");
+            phone.awaitWords("#chat", "编号 " + number + "，幸福里3号楼2单元的楼道灯");
             phone.says("人工");
             phone.awaitWords("#chat", "已经帮您转给工作人员");
             phone.photograph("phone-progress");

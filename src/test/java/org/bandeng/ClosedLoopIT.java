@@ -123,7 +123,7 @@ class ClosedLoopIT {
     @Tag(Tags.MAIN_PATH)
     void aStewardAcceptsDoesAndResolvesInWeChatAndTheResidentRates() {
         TicketNumber number = noise();
-        assertThat(auntLi.says("查进度")).contains("编号 " + number, "社区服务中心，最晚今天中午12点接单");
+        assertThat(auntLi.says("查进度")).contains("编号 " + number, "社区服务中心最晚今天中午12点接单");
 
         JsonNode offer = weChat.awaitPush(stewardChen.openId(), "派给您一单，编号 " + number);
         assertThat(offer.path("msgmenu").path("head_content").asString()).contains("幸福里3号楼2单元", "半夜装修", "最晚今天12:00接单");

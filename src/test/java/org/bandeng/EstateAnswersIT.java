@@ -313,6 +313,37 @@ class EstateAnswersIT extends CompanyStories {
         return browser.post(path, all);
     }
 
+    @Test
+    void whoeverAsksForAPersonGetsTheirEstatesNumberOnce() throws Exception {
+        enters(clerk, "长庆物业", "property-phone", "0953-2111111");
+        TestResident resident = livingAt("石油北苑3号楼1单元");
+
+        assertThat(resident.says("人工")).contains("长庆物业的电话：0953-2111111");
+        assertThat(resident.says("人工")).isNotBlank().doesNotContain("2111111");
+        assertThat(livingAt("金水湾3号楼1单元").says("人工")).doesNotContain("2111111");
+    }
+
+    @Test
+    void theSecondNoteBringsTheNumberOfTheTicketsOffice() throws Exception {
+        enters(clerk, "长庆物业", "property-phone", "0953-2111111");
+        TestResident resident = livingAt("金水湾3号楼1单元");
+        resident.reports("石油北苑3号楼1单元楼道灯坏了");
+
+        assertThat(resident.says("是声控的那种")).doesNotContain("2111111");
+        assertThat(resident.says("灯罩是圆的")).contains("0953-2111111");
+        assertThat(resident.says("灯罩是白色的")).doesNotContain("2111111");
+    }
+
+    @Test
+    void aComplaintNeverBringsTheAccusedCompanysNumber() throws Exception {
+        enters(clerk, "长庆物业", "property-phone", "0953-2111111");
+        enters(clerk, "石油社区", "community-phone", "0953-2222222");
+        TestResident resident = livingAt("石油北苑3号楼1单元");
+        resident.reports("我要投诉物业经理私吞电梯广告费");
+
+        assertThat(resident.says("人工")).contains("石油社区的电话：0953-2222222").doesNotContain("2111111");
+    }
+
     private static String asks(String question) {
         return TestResident.of(program).says(question);
     }

@@ -114,6 +114,7 @@ public class DialogRunner {
         private final MessageContext context;
         private final Variables variables;
         private final Instant now;
+        private final JoinOffer joinOffer;
         private final List<Input> inputs = new ArrayList<>();
         private final List<DialogAction> done = new ArrayList<>();
         private final List<ReplyPart> replies = new ArrayList<>();
@@ -129,6 +130,7 @@ public class DialogRunner {
             this.now = now;
             this.context = context;
             this.variables = variables;
+            joinOffer = new JoinOffer(context);
             notes.addAll(context.understood().notes());
         }
 
@@ -139,6 +141,7 @@ public class DialogRunner {
 
         EngineResult turn(Input input) {
             inputs.add(input);
+            joinOffer.keepIfUnanswered(input);
             EngineResult before = latest;
             return collect(DialogEngine.turn(
                     context.scripts(), before == null ? context.dialogState() : before.state(), input, variables));
@@ -165,6 +168,10 @@ public class DialogRunner {
             Map<String, String> values = new HashMap<>(outcome.values());
             if (action instanceof DialogAction.OpenTicket open) {
                 useNightPhoneAt(open, values);
+                joinOffer.take().filter(_ -> !open.urgent()).ifPresent(replies::add);
+            }
+            if (action instanceof DialogAction.FindSimilar search) {
+                joinOffer.postpone(search, values);
             }
             String notice = values.remove(DialogActionExecutor.NOTICE);
             if (notice != null) {

@@ -16,7 +16,10 @@ import org.bandeng.conversation.handler.QuestionLimit;
 import org.bandeng.conversation.handler.SilenceHandler;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.conversation.inbound.InboundMessage;
+import org.bandeng.conversation.reply.OfficeTelephones;
 import org.bandeng.conversation.reply.RepeatedQuestions;
+import org.bandeng.conversation.reply.RepeatedReplies;
+import org.bandeng.conversation.reply.TicketGreetings;
 import org.bandeng.conversation.reply.VideoWording;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.DialogAction;
@@ -55,6 +58,8 @@ public class MessageHandler {
     private final UntranscribedVoice untranscribedVoice;
     private final ScriptOverride override;
     private final VideoWording videoWording;
+    private final TicketGreetings greetings;
+    private final OfficeTelephones telephones;
     private final DialogActionExecutor actions;
     private final Transcript transcript;
     private final ResidentRepository residents;
@@ -77,6 +82,7 @@ public class MessageHandler {
                 .flatMap(result -> waiting.afterTurn(result, context))
                 .flatMap(result -> withCard(result, context))
                 .flatMap(result -> withoutSilence(result, context))
+                .map(result -> RepeatedReplies.reword(result, context, clock.instant()))
                 .map(new EnglishReplies(context)::applyTo);
     }
 
@@ -119,6 +125,9 @@ public class MessageHandler {
                 .flatMap(result -> waiting.afterTurn(result, context))
                 .flatMap(result -> handover.breakSilence(result, plan.situation(), context))
                 .flatMap(result -> videoWording.applyTo(result, context))
+                .flatMap(result -> greetings.applyTo(result, plan.situation(), context))
+                .flatMap(result -> telephones.applyTo(result, plan, context))
+                .map(result -> RepeatedReplies.reword(result, context, clock.instant()))
                 .map(new EnglishReplies(context)::applyTo);
     }
 

@@ -55,7 +55,7 @@ public record NewReport(DialogAction.OpenTicket open, Script script, MessageCont
                 ReplyPart.Kind.LINKS.of(Repair.line(texts, today, !place.text().isEmpty()));
         Missing missing = rule().missingIn(new KnownPlace(reader, reader.placeWithId(place.value()), place.text()));
         // The question for the place is not repeated, but nobody can come without its answer.
-        boolean unanswered = wasAsked() && missing != Missing.UNIT;
+        boolean unanswered = wasAsked() && missing != Missing.UNIT && missing != Missing.ROOM;
         boolean needed = missing == Missing.ESTATE || (script.registersFirst() && script.isConcrete());
         if (missing == Missing.NOTHING || !(unanswered || needed)) {
             return List.of(repairs);
@@ -66,8 +66,9 @@ public record NewReport(DialogAction.OpenTicket open, Script script, MessageCont
     /** A reply has one question. Where another follows, a receipt's question for the place becomes a remark. */
     public static TurnResult beforeOtherQuestion(TurnResult result, NotificationTexts texts) {
         return result.withParts(result.parts().stream()
-                .map(part -> Stream.of(Missing.ESTATE, Missing.PLACE, Missing.BUILDING, Missing.UNIT)
-                        .filter(missing -> question(missing, texts).equals(part))
+                .map(part -> Stream.of(Missing.values())
+                        .filter(missing -> missing != Missing.NOTHING
+                                && question(missing, texts).equals(part))
                         .findFirst()
                         .map(missing -> remark(missing, texts))
                         .orElse(part))

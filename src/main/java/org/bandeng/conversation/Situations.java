@@ -59,7 +59,7 @@ public record Situations(MessageContext context, Instant now) {
         return new Situation(
                 context.scripts(),
                 context.release().notices(),
-                new Situation.Sender(context.subjects().staff(), withStaff),
+                new Situation.Sender(context.subjects().staff(), withStaff).withDangersAsked(before.dangersAsked(now)),
                 before.dialogState(),
                 questions,
                 tickets.stream()

@@ -68,7 +68,9 @@ public final class NeighbourComplaint {
     /** Returns empty if the report is not about a neighbour. */
     public static Optional<NeighbourComplaint> in(String category, String words) {
         String text = normalize(words);
-        boolean repair = (DEED.occursIn(text) ? LEAK : REPAIR).matcher(text).find();
+        boolean repair = DEED.occursIn(text)
+                ? LEAK.matcher(text).find()
+                : HomeRepair.is(category) || REPAIR.matcher(text).find();
         boolean complains = CATEGORIES.contains(category)
                 ? !repair || ANY_NEIGHBOUR.occursIn(text)
                 : !repair

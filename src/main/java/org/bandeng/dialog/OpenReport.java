@@ -2,6 +2,7 @@ package org.bandeng.dialog;
 
 import java.util.Optional;
 import org.bandeng.dialog.slot.PlaceSlot;
+import org.bandeng.dialog.slot.SlotType;
 
 /** The report that the bot is taking. */
 public final class OpenReport {
@@ -56,11 +57,19 @@ public final class OpenReport {
                 && top.answered().isEmpty();
     }
 
-    /** Returns whether a report waits for an answer that it can do without: its place, or an optional one. */
+    /** Returns whether a report waits only for the answer whether a neighbour's ticket is about the same. */
+    public static boolean waitsToJoin(Scripts scripts, ConversationState state) {
+        return DialogEngine.pendingQuestion(scripts, state)
+                .filter(asked -> asked.kind().equals(SlotType.joins()))
+                .isPresent();
+    }
+
+    /** Returns whether a report waits for an answer that it can do without: its place, whether to join, or an optional one. */
     public static boolean needsNoAnswer(Scripts scripts, ConversationState state) {
         return unregistered(scripts, state).isPresent()
                 && DialogEngine.pendingQuestion(scripts, state)
-                        .filter(asked -> asked.kind() instanceof PlaceSlot || asked.optional())
+                        .filter(asked ->
+                                asked.kind() instanceof PlaceSlot || asked.optional() || waitsToJoin(scripts, state))
                         .isPresent();
     }
 }

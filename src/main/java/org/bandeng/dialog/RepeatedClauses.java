@@ -52,7 +52,10 @@ final class RepeatedClauses {
                 rest.setCharAt(rest.length() - 1, '。');
             }
         }
-        return part.worded(rest.toString());
+        // What is left of 好的，已经记到… says nothing.
+        boolean stray = rest.length() <= SHORTEST_CONTAINED
+                && rest.length() < part.wording().text().length();
+        return part.worded(stray ? "" : rest.toString());
     }
 
     /** Cuts after each punctuation mark, except within brackets, quotations and links. */

@@ -32,7 +32,10 @@ public record ReplyComposer(NotificationTexts texts, PushRights rights) {
                     .filter(part -> !part.is(Kind.HINT) && !part.is(Kind.LINKS))
                     .toList());
         }
-        List<ReplyPart> kept = new ArrayList<>(TicketMentions.shareReceipts(RepeatedClauses.removeFrom(ordered)));
+        List<ReplyPart> statements = RepeatedClauses.removeFrom(ordered).stream()
+                .map(TicketMentions::withSubject)
+                .toList();
+        List<ReplyPart> kept = new ArrayList<>(TicketMentions.shareReceipts(statements));
         while (length(named(kept)) > ORDINARY_LENGTH && last(Kind.HINT, kept) >= 0) {
             kept.remove(last(Kind.HINT, kept));
         }

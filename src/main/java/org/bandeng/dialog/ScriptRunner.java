@@ -193,7 +193,7 @@ final class ScriptRunner {
     private ReplyPart part(ReplyPart.Kind kind, Prompt prompt) {
         Template wording = prompt.variantFor(turn.turns());
         Map<String, String> values = new HashMap<>();
-        Stream.concat(wording.names().stream(), Stream.of("ticket.number", "ticket.office"))
+        Stream.concat(wording.names().stream(), Stream.of("ticket.number", "ticket.office", "ticket.subject"))
                 .forEach(name -> values.put(name, displayText(name)));
         return new ReplyPart(kind, wording, values);
     }

@@ -51,6 +51,11 @@ public record Subjects(Map<String, String> names) {
         return named;
     }
 
+    /** Returns the standard name of the first subject in a text; empty if it names none. */
+    public String firstIn(String text) {
+        return namedIn(text).stream().findFirst().orElse("");
+    }
+
     private String longestWordAt(String text, int at) {
         return names.keySet().stream()
                 .filter(word -> text.startsWith(word, at))

@@ -33,6 +33,13 @@ public final class TicketMentions {
         this.texts = texts;
     }
 
+    /** Names the thing after a ticket's number, because a resident does not know a toilet as 道路井盖下水. */
+    static ReplyPart withSubject(ReplyPart part) {
+        return part.values().getOrDefault("ticket.subject", "").isEmpty()
+                ? part
+                : part.worded(part.wording().text().replace("（{ticket.title}）", "（{ticket.subject}）"));
+    }
+
     /** Joins each receipt to the one before it if both begin alike, as with 登记好了, and are about different tickets. */
     static List<ReplyPart> shareReceipts(List<ReplyPart> parts) {
         List<ReplyPart> shared = new ArrayList<>();
@@ -126,10 +133,17 @@ public final class TicketMentions {
             return named ? texts.render("same-office", Map.of()) : text;
         }
         if (mention.group().equals("{" + LINE + "}")) {
-            String line = named ? text.replace("（" + office + "，", "（") : text;
-            return onlyTicket ? line.replace("编号 " + part.ticket() + " ", "") : line;
+            String line = onlyTicket ? text.replace("编号 " + part.ticket() + "，", "") : text;
+            boolean last = mention.end() == part.wording().text().length();
+            return (named ? withoutOffice(line, office) : line) + (last && !line.endsWith("。") ? "。" : "");
         }
         return onlyTicket ? texts.render("same-ticket", Map.of()) + newsIn(mention.group(1), part) : text;
+    }
+
+    /** The office begins the clause of the deadline. A place before it may begin with the same word. */
+    private static String withoutOffice(String line, String office) {
+        int at = line.lastIndexOf("，" + office) + 1;
+        return at == 0 ? line : line.substring(0, at) + line.substring(at + office.length());
     }
 
     /** Returns the brackets after a number, unless the reply has said what is in them. */

@@ -46,6 +46,8 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         register("ticket", "ticket.office", ValueType.TEXT, 30, "负责的单位");
         register("ticket", "ticket.spoken_office", ValueType.TEXT, 30, "居民怎么叫这个单位，例如 物业；话里的 ticket.office 也这么说");
         register("ticket", "ticket.title", ValueType.TEXT, 20, "是什么事");
+        register("ticket", "ticket.category", ValueType.TEXT, 41, "类别，是脚本的名字，例如 lighting");
+        register("ticket", "ticket.subject", ValueType.TEXT, 20, "居民说的是哪样东西，按脚本的 subjects 叫，例如 马桶；认不出是空的");
         register("ticket", "ticket.due", ValueType.TEXT, 20, "最晚什么时候要有下一步，例如 明天上午；办完了是空的");
         register("ticket", "ticket.done", ValueType.TEXT, 20, "最晚什么时候办好，例如 后天中午；办完了是空的");
         register("ticket", "ticket.place", ValueType.TEXT, 40, "在哪里，没说是空的");
@@ -72,7 +74,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
                 MAX_OFFICE_ANSWER_LENGTH,
                 "这类事家里要不要留人（routing.yaml 的 answers），没写是空的");
         register("ticket", "ticket.told", ValueType.FLAG, 2, "开急单或当天办的单时，和报了急事的居民再说话时：有没有人接了，或者能发消息叫到");
-        register("ticket", "ticket.line", ValueType.TEXT, 120, "这张工单的一行说明");
+        register("ticket", "ticket.line", ValueType.TEXT, 120, "这张工单办到哪一步，一句话");
         registerEnum(
                 "ticket",
                 "ticket.status",

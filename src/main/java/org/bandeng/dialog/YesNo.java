@@ -121,7 +121,7 @@ public enum YesNo {
     /** Reads whether a neighbour has reported the same problem. 没人被困 does not answer that. */
     public static YesNo toJoining(String text) {
         String plain = AnswerPatterns.normalize(text);
-        if (CONTENT.matcher(plain).matches()) {
+        if (CONTENT.matcher(plain).matches() || plain.equals("一起关注")) {
             return YES;
         }
         if (ofPresence(AnswerPatterns.normalize(Fillers.strip(text))).isAnswer()) {

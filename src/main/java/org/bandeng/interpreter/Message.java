@@ -1,9 +1,11 @@
 package org.bandeng.interpreter;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Markup;
@@ -24,6 +26,8 @@ import org.bandeng.nlu.danger.AdviceTopics;
 import org.bandeng.nlu.danger.AlarmDenial;
 import org.bandeng.nlu.danger.DangerSigns;
 import org.bandeng.nlu.danger.EnglishSigns;
+import org.bandeng.nlu.danger.Hazard;
+import org.bandeng.nlu.danger.HazardWords;
 import org.bandeng.nlu.danger.Triage;
 import org.bandeng.nlu.place.ListMarks;
 import org.jspecify.annotations.Nullable;
@@ -218,6 +222,13 @@ public final class Message {
 
     public Optional<DangerSigns.Sign> dangerSign() {
         return analyses().dangerSign(sentence);
+    }
+
+    /** Returns the kinds of emergency that it names or resembles; the general one if there is no other. */
+    public Set<String> hazards() {
+        Set<String> kinds = new HashSet<>(HazardWords.kindsIn(text));
+        dangerSign().map(DangerSigns.Sign::kind).ifPresent(kinds::add);
+        return kinds.isEmpty() ? Set.of(Hazard.GENERAL.kind()) : kinds;
     }
 
     /** Returns what is known of an emergency once this message is added. */

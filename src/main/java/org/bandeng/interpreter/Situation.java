@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -54,12 +55,16 @@ public record Situation(
      * @param staff whether the sender is a colleague, who may write about their work
      * @param withStaff whether staff have the conversation
      * @param clerkSinceSurvey whether a clerk has written about something else since the last survey that waits for a rating
+     * @param dangersAsked the kinds of emergency that the question about danger has covered in this talk
      */
     public record Sender(
-            boolean staff, boolean withStaff, @With boolean clerkSinceSurvey) {
+            boolean staff,
+            @With boolean withStaff,
+            @With boolean clerkSinceSurvey,
+            @With Set<String> dangersAsked) {
 
         public Sender(boolean staff, boolean withStaff) {
-            this(staff, withStaff, false);
+            this(staff, withStaff, false, Set.of());
         }
     }
 

@@ -30,6 +30,7 @@ public enum MatterKind {
             "ev-charging",
             "facilities",
             "greening",
+            "home-repair",
             "lighting",
             "neighbour-dispute",
             "noise",

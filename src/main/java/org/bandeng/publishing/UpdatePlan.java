@@ -1,5 +1,6 @@
 package org.bandeng.publishing;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.yaml.Problem;
+import org.bandeng.yaml.YamlFile;
 
 /** What a dialog folder will contain after an update. Planning writes nothing. */
 public final class UpdatePlan {
@@ -100,12 +102,34 @@ public final class UpdatePlan {
         if (present == null) {
             String script = file.replace(DialogFiles.EXAMPLES, ".yaml");
             if (!bases.wasDelivered(file) && (office.containsKey(script) || !bases.wasDelivered(script))) {
-                texts.put(file, ours);
+                texts.put(file, withoutTakenStarts(file, ours));
             }
         } else if (!present.equals(ours)) {
             String own = TextMerge.normalized(present);
             bases.of(file, own).ifPresentOrElse(base -> update(file, base, own, ours), () -> keep(file));
         }
+    }
+
+    /** A new script leaves a start phrase to the script that the office has given it. The account's menu may send that phrase. */
+    private String withoutTakenStarts(String file, String ours) {
+        if (isInstallation() || !DialogFiles.isScript(file)) {
+            return ours;
+        }
+        List<String> starts = startsOf(ours);
+        List<String> free = new ArrayList<>(starts);
+        office.forEach((name, text) -> {
+            if (DialogFiles.isScript(name)) {
+                List<String> delivered = bases.of(name, TextMerge.normalized(text))
+                        .map(UpdatePlan::startsOf)
+                        .orElse(List.of());
+                free.removeIf(start -> startsOf(text).contains(start) && !delivered.contains(start));
+            }
+        });
+        return ours.replace("\nstart: " + starts, "\nstart: " + free);
+    }
+
+    private static List<String> startsOf(String script) {
+        return new YamlFile("").read(script).map(top -> top.texts("start")).orElse(List.of());
     }
 
     private void update(String file, String base, String own, String ours) {

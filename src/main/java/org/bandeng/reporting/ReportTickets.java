@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
+import org.bandeng.dialog.HomeRepair;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.issue.TicketSubjects.Subject;
 import org.bandeng.ticket.search.Figure;
@@ -28,14 +29,14 @@ record ReportTickets(
     private static final int MAX_REPEATED = 8;
 
     /** Two of these at one place are not the same problem. Action items are filed under {@code other}. */
-    private static final Set<String> NO_PROBLEMS = Set.of("other", "praise", "policy-question");
+    private static final Set<String> NO_PROBLEMS = Set.of(HomeRepair.CATEGORY, "other", "praise", "policy-question");
 
     /** Their photos show a neighbour, or where one lives. */
     private static final Set<String> ABOUT_NEIGHBOURS =
             Set.of("neighbour-dispute", "noise", "pets", "illegal-building");
 
     /** Their photos mostly show the inside of a home or a person in need, also if no room is named. */
-    private static final Set<String> PRIVATE = Set.of("water-power-gas-heating", "emergency");
+    private static final Set<String> PRIVATE = Set.of(HomeRepair.CATEGORY, "water-power-gas-heating", "emergency");
 
     /** Each is about one installation. A lift that stops and later shakes is one problem, unlike ice and rubbish. */
     private static final Set<String> INSTALLATIONS = Set.of("elevator", "lighting");

@@ -251,6 +251,12 @@ final class SimulatedTickets {
                 "ticket.today",
                 String.valueOf(open.today() && !open.urgent()));
         Map<String, String> all = new HashMap<>(variables);
+        String words = new PlaceReader(directory).withoutNames(open.summary());
+        all.put("ticket.category", open.category());
+        release.scripts()
+                .named(open.category())
+                .ifPresent(script ->
+                        all.put("ticket.subject", script.head().subjects().firstIn(words)));
         ParkingReader.read(open.summary() + " " + open.placeText())
                 .fields()
                 .forEach(field -> all.put("ticket." + field.getKey(), field.getValue()));

@@ -26,6 +26,8 @@ public final class StoryRecorder {
             "ticket.number",
             "ticket.office",
             "ticket.title",
+            "ticket.category",
+            "ticket.subject",
             "ticket.line",
             "ticket.status",
             "ticket.due",

@@ -25,7 +25,7 @@ import reactor.core.publisher.Mono;
 public class TicketCorrections {
 
     /** Marks a correction in the summary, which only staff read. */
-    static final String CORRECTION = "更正：";
+    public static final String CORRECTION = "更正：";
 
     private static final String BILL = " → 账单有误";
 

@@ -100,6 +100,32 @@ public class TicketRelations {
                                         : mergeOwn(duplicate, target)));
     }
 
+    /**
+     * Merges a resident's ticket into a neighbour's, which they then follow. It gets their words and their priority.
+     *
+     * @return the neighbour's ticket; empty unless both are open and ordinary, and nobody has accepted the resident's
+     */
+    @Transactional
+    public Mono<Ticket> joinNeighbour(TicketNumber own, TicketNumber neighbours) {
+        Predicate<Ticket> ordinary = ticket -> ticket.status().isOpen() && !ticket.urgent() && !ticket.aboutCompany();
+        return ticketService
+                .lockAndLoad(neighbours)
+                .filter(ordinary)
+                .flatMap(target -> ticketService
+                        .lockAndLoad(own)
+                        .filter(ordinary.and(ticket -> ticket.allows(TicketAction.ACCEPT)
+                                && ticket.comingVisit(ticketService.now()).isEmpty()))
+                        .flatMap(duplicate -> Objects.equals(duplicate.place(), target.place())
+                                ? Mono.just(duplicate)
+                                : shared.releaseFollowers(duplicate))
+                        .flatMap(duplicate -> merges.merge(duplicate, target, Actor.RESIDENT)
+                                .flatMap(kept -> ticketService.apply(
+                                        kept,
+                                        TicketCommand.of(TicketAction.JOIN, Actor.NEIGHBOUR, duplicate.summary())))
+                                .flatMap(joined -> priorities.raiseTo(
+                                        joined, duplicate.labels().priority(), Actor.NEIGHBOUR))));
+    }
+
     /** Followers come along only to the same kind of problem at the same place. */
     private Mono<Ticket> mergeOwn(Ticket duplicate, Ticket target) {
         if (duplicate.comingVisit(ticketService.now()).isPresent()) {

@@ -14,6 +14,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
 import org.bandeng.data.StatusCount;
+import org.bandeng.dialog.HomeRepair;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -368,7 +369,7 @@ public class TicketRepository {
 
     /**
      * Counts the tickets of the same category and exact place in the three months up to and including this one. Returns 1 if
-     * the place is unknown.
+     * the place is unknown. For a repair in a flat, the room must be the same too.
      */
     public Mono<Long> recurrence(Ticket ticket) {
         return ticket.place() == null
@@ -378,12 +379,14 @@ public class TicketRepository {
                                 """
                                 select count(*) from ticket where place_id = $1 and category = $2 and id <= $3
                                   and opened_at > $4 and status not in ('withdrawn', 'merged')
-                                    and about_company = $5""",
+                                    and about_company = $5 and (not $6 or place_text = $7)""",
                                 ticket.place(),
                                 ticket.category(),
                                 ticket.id(),
                                 ticket.openedAt().minus(RECURRENCE_WINDOW),
-                                ticket.aboutCompany())
+                                ticket.aboutCompany(),
+                                HomeRepair.is(ticket.category()),
+                                ticket.placeText())
                         .map(count -> Math.max(1, count));
     }
 

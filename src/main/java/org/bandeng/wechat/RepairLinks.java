@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.conversation.JoinOffer;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.interpreter.command.Repair;
@@ -16,7 +17,7 @@ import org.bandeng.wechat.webhook.PassiveReply;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes the repairs under a receipt, the steps under a job's card, the offers of 另一件事 and 转给居民, and the answers to an invitation tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
+ * Makes the repairs under a receipt, the steps under a job's card, the offers of 另一件事, 一起关注 and 转给居民, and the answers to an invitation tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
  *
  * <p>A tap arrives as a text with the link's id in {@code bizmsgmenuid}. WeChat does not document such links.
  */
@@ -30,7 +31,8 @@ public class RepairLinks {
     private static final Pattern SAFE = Pattern.compile("[\\p{L}0-9]{1,20}");
 
     /** The lists whose first wording becomes a link wherever a text quotes it. */
-    private static final List<String> QUOTED = List.of(Repair.OTHER_MATTER, "meeting-coming", "meeting-not-coming");
+    private static final List<String> QUOTED =
+            List.of(Repair.OTHER_MATTER, JoinOffer.COMMAND, "meeting-coming", "meeting-not-coming");
 
     /** The link hides the number that tells a colleague's notes apart. */
     private static final Pattern PASS_ON = Pattern.compile("(?<=回复“)(转给居民)([0-9]{4,9})-[0-9]{1,6}(?=”)");

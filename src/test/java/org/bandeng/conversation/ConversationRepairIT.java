@@ -328,7 +328,7 @@ class ConversationRepairIT {
         TestResident.of(program).reports("11号楼3单元王阿姨用的信箱锁坏了");
 
         assertThat(TestResident.of(program).says("11号楼3单元的门禁坏了")).doesNotContain("信箱");
-        assertThat(auntLi.says("11号楼3单元的信报箱锁坏了")).contains("报过了：\n信箱（").doesNotContain("王阿姨");
+        assertThat(auntLi.says("11号楼3单元的信报箱锁坏了")).contains("的信箱是").doesNotContain("王阿姨");
     }
 
     @Test

@@ -174,7 +174,7 @@ class StoryIT extends TownStories {
         auntLi.reports("5号楼1单元楼道灯坏了");
         auntLi.says("另一件事");
 
-        assertThat(auntLi.says("单元门禁坏了")).contains("安防与消防", "5号楼1单元", "改地点");
+        assertThat(auntLi.says("单元门禁坏了")).contains("（门禁，", "5号楼1单元", "改地点");
     }
 
     @Test
@@ -191,7 +191,7 @@ class StoryIT extends TownStories {
 
         assertThat(auntLi.says("有人在草坪上遛狗从来不牵绳子，那么大的狗见了人就扑，狗屎拉得到处都是")).contains("另一件事");
         assertThat(auntLi.says("垃圾桶满了好几天都没有人来清运，垃圾袋堆了一地，苍蝇到处飞，臭得不敢开窗")).doesNotContain("另一件事");
-        assertThat(auntLi.says("另一件事")).contains("环境卫生", "3号楼2单元", "改地点");
+        assertThat(auntLi.says("另一件事")).contains("（垃圾桶，", "3号楼2单元", "改地点");
     }
 
     @Test

@@ -29,6 +29,8 @@ class NeighbourComplaintTest {
             facilities              | 我家玻璃被楼上302砸裂了    | 302
             facilities              | 楼上漏水把我家墙泡坏了     | 202
             facilities              | 楼上漏水，我家墙皮掉了     | 202
+            home-repair             | 我家玻璃被楼上302砸裂了    | 302
+            home-repair             | 纱窗拉不动，隔壁帮忙没弄好 | 202
             water-power-gas-heating | 水压小，不知道楼上怎么样   | 202
             """)
     void theHomeGivesWayToTheNeighboursFlat(String category, String words, String detail) {

@@ -61,7 +61,20 @@ class ReplyComposerTest {
     @Test
     void aStatusLineRepeatsNeither() {
         assertThat(reply(lamp(RECEIPT, "编号 {ticket.number} 催了{ticket.office}。{ticket.line}。")))
-                .isEqualTo("编号 1013 催了物业。照明：已派单（明天接单）。");
+                .isEqualTo("编号 1013 催了物业。照明已派单，明天接单。");
+    }
+
+    @Test
+    void aStatusEndsWithAFullStop() {
+        assertThat(reply(lamp(ANSWER, "{ticket.line}"))).isEqualTo("编号 1013，照明已派单，物业明天接单。");
+    }
+
+    @Test
+    void noBareOkIsLeftOfARepeatedReceipt() {
+        assertThat(reply(
+                        lamp(ANSWER, "已经记到编号 {ticket.number} 上，请工作人员答复您。"),
+                        lamp(RECEIPT, "好的，已经记到编号 {ticket.number}。")))
+                .isEqualTo("已经记到编号 1013 上，请工作人员答复您。");
     }
 
     @Test
@@ -153,7 +166,7 @@ class ReplyComposerTest {
     }
 
     private static ReplyPart about(String number, String title, String office, ReplyPart.Kind kind, String wording) {
-        String line = "编号 %s %s：已派单（%s，明天接单）".formatted(number, title, office);
+        String line = "编号 %s，%s已派单，%s明天接单".formatted(number, title, office);
         return new ReplyPart(
                 kind,
                 new Template(wording),

@@ -58,6 +58,19 @@ class HotIssuesIT {
     }
 
     @Test
+    void repairsInTwoFlatsAreTwoProblems() {
+        TicketNumber one = register("7号楼1单元", "卧室的门锁坏了打不开", "home-repair");
+        program.rows("update ticket set place_text = place_text || '301' where number = " + one);
+        await().untilAsserted(() -> assertThat(issueOf(one)).isNotEmpty());
+        TicketNumber other = register("7号楼1单元", "卧室的门锁坏了打不开", "home-repair");
+
+        await().untilAsserted(() -> assertThat(issueOf(other)).isNotEmpty());
+        assertThat(issueOf(other)).isNotEqualTo(issueOf(one));
+        TicketRepository tickets = program.bean(TicketRepository.class);
+        assertThat(tickets.byNumber(other).flatMap(tickets::recurrence).block()).isOne();
+    }
+
+    @Test
     void anIssueIsHiddenIfOneOfItsTicketsIsOutOfScope() {
         TicketNumber one = register("6号楼1单元", "工地半夜打桩吵得睡不着", "noise");
         TicketNumber other = register("6号楼2单元", "工地半夜打桩太吵睡不着", "noise");

@@ -60,7 +60,7 @@ class LearnedInterpreterTest {
         assertThat((double) scores.get("rightDecisions")).isGreaterThan(0.85);
         assertThat((List<?>) scores.get("harmfulCommands")).isEmpty();
         // Exact counts, so that a gain is kept too. Lower them when the bot improves, and never raise them.
-        assertThat((List<?>) scores.get("lostReports")).hasSize(1);
+        assertThat((List<?>) scores.get("lostReports")).isEmpty();
         assertThat((List<?>) scores.get("missedEmergencies")).hasSize(1);
     }
 

@@ -6,26 +6,50 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bandeng.dialog.Script;
+import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.check.ScriptChecker;
 import org.bandeng.dialog.yaml.DialogFileStore;
 import org.bandeng.dialog.yaml.DialogFiles;
 import org.bandeng.dialog.yaml.DialogFolder;
 import org.bandeng.dialog.yaml.ReleaseArchive;
+import org.bandeng.nlu.TodayList;
 import org.bandeng.support.Tags;
 import org.bandeng.yaml.ProblemsException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Updates the folders that earlier releases really shipped. */
 @Tag(Tags.UPDATES)
 class DialogUpdaterTest {
+
+    /** The last release without the script for repairs in a flat. */
+    private static final int RELEASE_0_7 = 6;
+
+    private static final String OWN_REPAIRS = """
+            dialog: %s
+            title: 入户维修
+            purpose: 登记家里的维修。
+            owner: 物业
+            start: [入户维修]
+            examples: [请师傅来家里一趟]
+            steps:
+              - ticket: open
+                summary: "{request}"
+              - say: 师傅会给您打电话。
+            """;
 
     @TempDir
     private Path folder;
@@ -191,6 +215,70 @@ class DialogUpdaterTest {
                         .head()
                         .spreads())
                 .anyMatch("任何话"::contains);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"home-repair, 1", "door-to-door, 0", "visit-repair, 0"})
+    void anOwnScriptForRepairsKeepsItsStartPhrase(String name, int conflicts) {
+        install(RELEASE_0_7);
+        DialogFileStore.save(folder, name + ".yaml", OWN_REPAIRS.formatted(name));
+
+        update();
+
+        assertThat(update().hasChanges()).isFalse();
+        assertThat(folder.resolve(name + ".yaml")).hasContent(OWN_REPAIRS.formatted(name));
+        assertThat(conflicts().count()).isEqualTo(conflicts);
+        Scripts scripts = DialogRelease.read(folder).scripts();
+        assertThat(scripts.startedBy("入户维修").map(Script::name)).contains(name);
+        assertThat(ScriptChecker.checkChanged(scripts, Set.of("home-repair")).problems())
+                .isEmpty();
+    }
+
+    @Test
+    void aStartPhraseThatTheOfficeGaveAShippedScriptStaysThere() throws IOException {
+        install(RELEASE_0_7);
+        edit("facilities.yaml", "start: [健身器材, 公共设施]", "start: [健身器材, 公共设施, 入户维修]");
+
+        update();
+
+        Scripts scripts = DialogRelease.read(folder).scripts();
+        assertThat(scripts.startedBy("入户维修").map(Script::name)).contains("facilities");
+        assertThat(ScriptChecker.checkChanged(scripts, Set.of("home-repair")).problems())
+                .isEmpty();
+    }
+
+    @Test
+    void repairsInAFlatNeedNoScriptForFacilities() throws IOException {
+        install(RELEASE_0_7);
+        Files.delete(folder.resolve("facilities.yaml"));
+        Files.delete(folder.resolve("facilities.examples.yaml"));
+        edit("routing.yaml", " facilities,", "");
+
+        update();
+
+        assertThat(conflicts().count()).isZero();
+        assertThat(DialogRelease.read(folder).scripts().ticketScripts())
+                .extracting(Script::name)
+                .contains("home-repair")
+                .doesNotContain("facilities");
+    }
+
+    @Test
+    void anEditedListForTodayLearnsStoredFuelAndAccidents() throws IOException {
+        install(6);
+        edit(
+                "today.yaml",
+                "unlike: [遛狗不拴绳]",
+                "unlike: [遛狗不拴绳]\n  locker: { name: 快递柜, examples: [快递柜坏了, 柜门不弹开, 取不了件] }");
+
+        update();
+
+        TodayList list = DialogRelease.read(folder).understanding().todayList();
+        assertThat(Stream.of("快递柜坏了", "饭店在后门放了几吨甲醇", "上周的车祸伤了两个人"))
+                .map(words -> list.find(words, LocalDate.of(2026, 7, 1))
+                        .map(match -> match.row().id())
+                        .orElse(""))
+                .containsExactly("locker", "fire-risk", "accident");
     }
 
     @Test

@@ -100,7 +100,7 @@ class OneSubjectTest {
     void aBrokenThingNeedsNoFurtherDescription() {
         talk.say("3号楼2单元301门铃坏了");
 
-        assertThat(talk.opened()).extracting(DialogAction.OpenTicket::category).containsExactly("facilities");
+        assertThat(talk.opened()).extracting(DialogAction.OpenTicket::category).containsExactly("home-repair");
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import org.bandeng.ops.privacy.ErasureService;
 import org.bandeng.support.TestResident;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
@@ -77,6 +78,33 @@ class DangerQuestionIT extends TownStories {
         resident.says(answer);
 
         assertThat(pushesAfter(Duration.ofMinutes(3))).isEmpty();
+    }
+
+    @Test
+    void theLaterPiecesOfAStoryComeInTheSamePush() {
+        TestResident resident = livingAt("5号楼3单元201");
+        resident.says("去年小区着过两次火");
+        resident.says("消防车都进不来");
+
+        assertThat(resident.says("万一再着火怎么办")).doesNotContain("有没有人有危险");
+
+        assertThat(pushesAfter(Duration.ofMinutes(3)))
+                .singleElement()
+                .asString()
+                .contains("消防车都进不来", "万一再着火怎么办");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"消防车根本进不来, 0", "楼道里好像有股糊味, 1"})
+    void afterADenialOnlyAFurtherDangerIsPushed(String piece, int pushes) {
+        TestResident resident = livingAt("5号楼3单元201");
+        resident.says("去年小区着过两次火");
+        resident.says("消防车都进不来");
+        resident.says("不是");
+
+        assertThat(resident.says(piece)).doesNotContain("有没有人有危险");
+
+        assertThat(pushesAfter(Duration.ofMinutes(3))).hasSize(pushes);
     }
 
     @Test

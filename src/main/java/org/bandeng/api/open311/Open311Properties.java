@@ -1,6 +1,7 @@
 package org.bandeng.api.open311;
 
 import java.util.Set;
+import org.bandeng.dialog.HomeRepair;
 import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.Script;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +26,9 @@ public record Open311Properties(
         hidden = hidden == null ? null : Set.copyOf(hidden);
     }
 
-    /** Returns whether a category is listed as a service and can be reported. */
+    /** Returns whether a category is listed as a service and can be reported. What is broken in a home is no public matter. */
     boolean offers(Script script) {
-        return hidden == null ? !script.name().equals(DISPUTE) : !hidden.contains(script.name());
+        return !HomeRepair.is(script.name()) && !(hidden == null ? Set.of(DISPUTE) : hidden).contains(script.name());
     }
 
     /** Returns whether a category is published. With the building and the time, a neighbour could tell who complained. */

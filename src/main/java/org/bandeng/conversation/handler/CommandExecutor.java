@@ -86,6 +86,7 @@ public class CommandExecutor {
                         .flatMap(result -> kept != null && isStillOpen(kept, result, context)
                                 ? Mono.just(ConfirmationQuestions.afterPhoto(kept, plan.situation(), result, context))
                                 : withinLimit(result, chosen.decision(), plan.situation(), context))
+                        .map(result -> withDangerAsked(result, plan, context))
                         .map(result -> withAdvice(result, chosen.decision(), plan, context))
                         .map(result -> subjects.applyTo(result, chosen))
                         .map(result -> RepeatedQuestions.reword(
@@ -169,6 +170,13 @@ public class CommandExecutor {
                 .flatMap(number -> situation.ticket(number).stream())
                 .<Command>map(ticket -> new FollowUpCommand.Restore(ticket, Input.Words.of(asked.words())))
                 .toList();
+    }
+
+    private TurnResult withDangerAsked(TurnResult result, Plan plan, MessageContext context) {
+        return result.after().asksAboutDanger()
+                ? result.withState(
+                        result.after().askedAbout(context.read(plan.text(), "").hazards(), clock.instant()))
+                : result;
     }
 
     private static TurnResult withAdvice(TurnResult result, Decision decision, Plan plan, MessageContext context) {

@@ -43,6 +43,10 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
      */
     Mono<TurnResult> ask(Decision.Confirm confirm, Situation situation, TurnResult before, MessageContext context) {
         Confirmation asked = confirm.question().withMessageId(context.messageId());
+        if (isAskedAlready(confirm, situation, context)) {
+            return Mono.just(withoutAsking(confirm, situation.texts(), before)
+                    .withState(before.after().withConfirmation(asked)));
+        }
         boolean ends = asked.kind() == Confirmation.Kind.WITHDRAW
                 || asked.kind() == Confirmation.Kind.SOLVED
                 || asked.kind() == Confirmation.Kind.MOVE_AWAY;
@@ -66,6 +70,31 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                                                         : question(asked, confirm.again(), situation),
                                                 withoutWorkDialog(before.after(), asked, context)
                                                         .withConfirmation(asked))));
+    }
+
+    /** A story gets the question about danger once. Only an unclear answer right after it, another report and words of despair get it again. */
+    private static boolean isAskedAlready(Decision.Confirm confirm, Situation situation, MessageContext context) {
+        return confirm.asks(Confirmation.Kind.DANGER)
+                && !confirm.question().isAboutCrisis(situation.texts())
+                && !situation.sender().dangersAsked().isEmpty()
+                && (confirm.again()
+                        ? !confirm.commands().isEmpty() || context.before().lastQuestion() == null
+                        : !startsAnotherReport(confirm, situation));
+    }
+
+    private static boolean startsAnotherReport(Decision decision, Situation situation) {
+        return decision.any(command -> command.startsReport(situation))
+                && situation.openTicketWithin(KnownTicket.ONE_TALK).isPresent();
+    }
+
+    /** A yes still raises the alarm, so nothing else may be asked. All but a plain piece of the story get the number to call. */
+    private static TurnResult withoutAsking(Decision.Confirm confirm, NotificationTexts texts, TurnResult before) {
+        TurnResult rest = NewReport.beforeOtherQuestion(before, texts)
+                .without(ReplyPart.Kind.LEAD_IN)
+                .without(ReplyPart.Kind.QUESTION);
+        return confirm.again() && !rest.reply().isEmpty() && confirm.all(Command::addsWords)
+                ? rest
+                : rest.with(texts.part(ReplyPart.Kind.ADVICE, "danger-unanswered", phone(confirm.question(), texts)));
     }
 
     /** Repeats a question about jobs. People send several photos in a row, so this does not count towards {@link QuestionLimit}. */

@@ -41,7 +41,10 @@ public record QuestionLimit(DialogRunner dialogs) {
      */
     Mono<TurnResult> afterText(TurnResult result, String answer, MessageContext context, SafeConfirmation safe) {
         Confirmation asked = result.after().confirmation();
-        if (asked == null) {
+        // The question about danger can stay open without being asked.
+        if (asked == null
+                || (result.after().asksAboutDanger()
+                        && result.parts().stream().noneMatch(part -> part.is(ReplyPart.Kind.QUESTION)))) {
             return ofScript(result, answer, context);
         }
         String id = asked.kind().code() + asked.tickets().stream().sorted().toList();

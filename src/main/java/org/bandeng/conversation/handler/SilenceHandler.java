@@ -24,7 +24,7 @@ import org.bandeng.interpreter.reading.Interpretation;
 import org.bandeng.interpreter.reading.LearnedInterpreter;
 import reactor.core.publisher.Mono;
 
-/** Goes on when a question stays unanswered. A report does not wait for its place, because many people never answer. */
+/** Goes on when a question stays unanswered. A report waits neither for its place nor to join a neighbour's, because many people never answer. */
 public record SilenceHandler(DialogRunner dialogs, Clock clock) {
 
     /** Ends the turn even if an office's script goes round in circles. */
@@ -95,6 +95,7 @@ public record SilenceHandler(DialogRunner dialogs, Clock clock) {
                 .orElseThrow();
         Input.Words words = report.opening();
         if (words.today()
+                || OpenReport.waitsToJoin(context.scripts(), context.dialogState())
                 || context.soundsLikeReport(words.text())
                 || !report.answered().isEmpty()
                 || report.answers().containsKey(OpenReport.COMPLAINT)) {

@@ -1,7 +1,9 @@
 package org.bandeng.conversation.state;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import lombok.With;
 import org.bandeng.conversation.answer.GivenAnswers;
 import org.bandeng.dialog.ConversationState;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param subject what the last message was about; null if it had no subject
  * @param passedOnAt when the bot last handed words over without being asked to; null if it has not, or was asked to since
  * @param estate null unless there are several estates, and the resident has named one
+ * @param danger null unless the resident has lately been asked about danger
+ * @param lastReply null if there has been none
  */
 public record StoredConversation(
         int version,
@@ -44,7 +48,9 @@ public record StoredConversation(
         @With List<String> asked,
         @With @Nullable StoredSubject subject,
         @With @Nullable Instant passedOnAt,
-        @With @Nullable StoredEstate estate) {
+        @With @Nullable StoredEstate estate,
+        @With @Nullable StoredDanger danger,
+        @With @Nullable StoredReply lastReply) {
 
     /**
      * An emergency that a resident reported.
@@ -96,6 +102,8 @@ public record StoredConversation(
             List.of(),
             null,
             null,
+            null,
+            null,
             null);
 
     public StoredConversation {
@@ -116,12 +124,19 @@ public record StoredConversation(
                 && lastQuestion == null
                 && subject == null
                 && passedOnAt == null
-                && estate == null;
+                && estate == null
+                && danger == null
+                && lastReply == null;
     }
 
     /** Returns the answers that the resident still has in sight. */
     public GivenAnswers answersGiven(Instant now) {
         return answers != null && answers.isRecent(now) ? answers : GivenAnswers.NONE;
+    }
+
+    /** Returns the last reply, if it belongs to the present conversation. */
+    public StoredReply recentReply(Instant now) {
+        return lastReply != null && lastReply.isRecent(now) ? lastReply : StoredReply.NONE;
     }
 
     /** Returns whether the resident has recently reported an emergency and has not called it off. */
@@ -132,6 +147,18 @@ public record StoredConversation(
     /** Returns whether a bare yes would raise an alarm. */
     public boolean asksAboutDanger() {
         return confirmation != null && confirmation.kind() == Confirmation.Kind.DANGER;
+    }
+
+    /** Returns the kinds of emergency that the question about danger has covered in this talk; empty if it has not been asked. */
+    public Set<String> dangersAsked(Instant now) {
+        return danger != null && danger.isRecent(now) ? danger.kinds() : Set.of();
+    }
+
+    /** Returns the state after the question about danger has covered further kinds of emergency. */
+    public StoredConversation askedAbout(Set<String> kinds, Instant now) {
+        Set<String> all = new HashSet<>(dangersAsked(now));
+        all.addAll(kinds);
+        return withDanger(new StoredDanger(all, now));
     }
 
     /** Returns the state after a run of the dialog engine. */
@@ -153,7 +180,9 @@ public record StoredConversation(
                 asked,
                 subject,
                 passedOnAt,
-                estate);
+                estate,
+                danger != null && danger.isRecent(now) ? danger : null,
+                lastReply);
     }
 
     /** Returns the state with the emergency of a ticket, which may have been lost or have grown old. */

@@ -64,6 +64,11 @@ public final class PlaceWords {
         return ANYWHERE.occursIn(words) || isRoom(words);
     }
 
+    /** Returns whether the last word is one such as 旁边 or 门口. */
+    public static boolean endsWithPosition(String words) {
+        return LOCATION.occursIn(words);
+    }
+
     public static boolean isRoom(String words) {
         return ROOM.occursIn(words);
     }

@@ -51,6 +51,18 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
                 && !explains(earlier);
     }
 
+    /**
+     * Returns whether a clause of a short message gets its own ticket. Most clauses give the cause or the effect of the one before. A
+     * broken thing that is named says where to go, as an address does: 楼道灯坏了，电梯不动了.
+     */
+    public boolean splitsOff(Earlier earlier) {
+        return leaves(earlier)
+                && (hasCueOrPlace(earlier)
+                        || words.has(Cue.ALSO)
+                        || words.hasAddress()
+                        || (words.statesFault() && hasScript(words::namesThing)));
+    }
+
     /** Nothing less cuts a long text into several tickets. */
     public boolean hasCueOrPlace(Earlier earlier) {
         return isAnnounced(earlier)
@@ -181,7 +193,13 @@ public record NewMatter(Clause words, Input.Words report, double probability) {
         return hasScript(script -> isOtherKind(earlier)
                 ? !script.head().inPassing() || !words.mayBeAnger()
                 : script.isConcrete()
+                        && !repeats(earlier)
                         && (words.namesThing(script) || words.place().named()));
+    }
+
+    /** A letter often begins with the words of its title. */
+    private boolean repeats(Earlier earlier) {
+        return words.parts().stream().allMatch(part -> earlier.words.contains(part.text()));
     }
 
     /** 工地的灯光整夜照着 takes up a word of the complaint about the 工地, and names no fault of its own. */

@@ -9,6 +9,7 @@ import org.bandeng.data.Coded;
 import org.bandeng.dialog.Answer;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
+import org.bandeng.dialog.HomeRepair;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
@@ -45,7 +46,10 @@ public record ReportPlace(MessageReader reader, String category, String report) 
         ESTATE,
         PLACE,
         BUILDING,
-        UNIT
+        UNIT,
+        ROOM,
+        /** The unit and the room of a repair in a flat, and perhaps its building. */
+        FLAT
     }
 
     /** Returns the place with which the report needs no question; empty if the script is to take the resident's home, or else to ask. If it lacks only its estate, the script asks for that. */
@@ -175,6 +179,9 @@ public record ReportPlace(MessageReader reader, String category, String report) 
         if (known.lacksEstate()) {
             return reader.read(known.name(), null).isOutside() ? Missing.NOTHING : Missing.ESTATE;
         }
+        if (HomeRepair.is(category)) {
+            return missingOfFlat(known);
+        }
         if (FeeDispute.isIn(category, report) || MessageReader.isEverywhere(report)) {
             return Missing.NOTHING;
         }
@@ -189,6 +196,17 @@ public record ReportPlace(MessageReader reader, String category, String report) 
                 && !(HomeAddress.isOutdoors(report) || HomeAddress.needsNoUnit(report))
                 && !AnswerPatterns.isUnknown(report);
         return lacksUnit ? Missing.UNIT : Missing.NOTHING;
+    }
+
+    private Missing missingOfFlat(KnownPlace known) {
+        if (!KnownPlace.isIndoors(known.place())) {
+            return known.isVague() || PlaceWords.fitAnyBuilding(known.name()) ? Missing.FLAT : Missing.NOTHING;
+        }
+        boolean lacksRoom = known.detail().isEmpty() || known.detail().endsWith("层");
+        if (known.lacksUnit()) {
+            return lacksRoom ? Missing.FLAT : Missing.UNIT;
+        }
+        return lacksRoom ? Missing.ROOM : Missing.NOTHING;
     }
 
     private Missing missingInCompound(KnownPlace known) {
@@ -220,18 +238,20 @@ public record ReportPlace(MessageReader reader, String category, String report) 
         return reader.read(report, null);
     }
 
-    private boolean isShort() {
+    /** Returns whether the report is so short that a question may come before its ticket. */
+    public boolean isShort() {
         return reader.understanding().analyses().withoutAddress(report).length() <= Clause.SHORT;
     }
 
     /** The first clause with a hint counts, because a story goes on to tell whose flat suffers. A lift is indoors, also 小区里. */
     private boolean isIndoors() {
-        return Clauses.of(report.replace("小区里", "")).stream()
-                .map(PlaceHint::in)
-                .filter(hint -> hint != PlaceHint.NONE)
-                .limit(1)
-                .anyMatch(hint ->
-                        INDOORS.contains(hint) || (hint == PlaceHint.COMMON_PART && !HomeAddress.isOutdoors(report)));
+        return (HomeRepair.is(category) && PlaceHint.in(report) != PlaceHint.ELSEWHERE)
+                || Clauses.of(report.replace("小区里", "")).stream()
+                        .map(PlaceHint::in)
+                        .filter(hint -> hint != PlaceHint.NONE)
+                        .limit(1)
+                        .anyMatch(hint -> INDOORS.contains(hint)
+                                || (hint == PlaceHint.COMMON_PART && !HomeAddress.isOutdoors(report)));
     }
 
     /** Returns whether it is one building or spot, or a few buildings. */

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Confirmation.Kind;
 import org.bandeng.interpreter.KnownTicket;
@@ -15,6 +16,7 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.Verb;
 
 /** The rules that ask before a guess ends or reopens something, or acts on the wrong ticket. */
 record ConfirmationRules(Turn turn, Situation situation, Clause said, Decision decision) {
@@ -23,6 +25,9 @@ record ConfirmationRules(Turn turn, Situation situation, Clause said, Decision d
     private static final double TARGET_MARGIN = 0.2;
 
     private static final int MAX_CHOICES = 6;
+
+    /** As in 我不知道 and 可能有吧. */
+    private static final int LONGEST_UNCLEAR_ANSWER = 4;
 
     private static final List<String> STATUS_REPLIES = List.of("choice", "when", "registered");
 
@@ -54,7 +59,8 @@ record ConfirmationRules(Turn turn, Situation situation, Clause said, Decision d
                 others.stream().filter(other -> questionFor(other).isEmpty()).toList();
         return commands.stream()
                 .flatMap(command -> command instanceof GeneralCommand.AskAgain again
-                        ? Stream.of(askAgain(harmless, again))
+                        ? Stream.of(askAgain(
+                                harmless.isEmpty() && goesOn(again.asked()) ? List.of(turn.safe()) : harmless, again))
                         : questionFor(command).stream().map(question -> new Decision.Confirm(harmless, question)))
                 .findFirst()
                 .orElse(new Decision.Execute(commands));
@@ -83,6 +89,15 @@ record ConfirmationRules(Turn turn, Situation situation, Clause said, Decision d
             return 3;
         }
         return command instanceof GeneralCommand.RequestPerson ? 4 : command instanceof DialogCommand ? 1 : 2;
+    }
+
+    /** The next piece of a story is no unclear answer to the question about danger. */
+    private boolean goesOn(Confirmation asked) {
+        return asked.kind() == Kind.DANGER
+                && !asked.isAboutCrisis(situation.texts())
+                && said.length() > LONGEST_UNCLEAR_ANSWER
+                && !AnswerPatterns.isUnsure(said.text())
+                && turn.readings().probabilityOf(Verb.NO_DANGER) < Thresholds.SURE;
     }
 
     private static Decision askAgain(List<Command> before, GeneralCommand.AskAgain again) {

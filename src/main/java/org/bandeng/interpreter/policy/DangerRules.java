@@ -109,9 +109,32 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
         String call = message.after(Triage.NONE).isSelfHarm()
                 ? situation.texts().render("crisis-number", Map.of())
                 : sign.map(DangerSigns.Sign::call).orElse("");
-        return new Decision.Confirm(
-                noted(ordinary).commands(),
-                new Confirmation(Confirmation.Kind.DANGER, List.of(), message.text(), 0, call));
+        Confirmation question = new Confirmation(Confirmation.Kind.DANGER, List.of(), message.text(), 0, call);
+        return !question.isAboutCrisis(situation.texts()) && retellsDanger()
+                ? withOpenQuestion(ordinary)
+                : new Decision.Confirm(noted(ordinary).commands(), question);
+    }
+
+    /** Returns whether the words only go on about a danger that the question has covered. A hazard in the present may be a new one. */
+    private boolean retellsDanger() {
+        return message.alarm().isEmpty()
+                && situation.sender().dangersAsked().containsAll(message.hazards())
+                && (turn.said().isPastOrSupposed() || (!message.mayTellOfHarm() && !hasChosenAlarm()));
+    }
+
+    /** A language model may know a danger that has none of our words. */
+    private boolean hasChosenAlarm() {
+        return turn.isChosen() && readings.probabilityOf(Verb.RAISE_ALARM) > 0;
+    }
+
+    /** An unanswered question stays open, because people finish their story before they read the replies. */
+    private Decision withOpenQuestion(Decision ordinary) {
+        return situation
+                .confirmation(Confirmation.Kind.DANGER)
+                .filter(_ -> ordinary instanceof Decision.Execute)
+                .<Decision>map(open -> new Decision.Confirm(
+                        noted(ordinary).commands(), open.withWords(open.words() + "，" + message.text()), true))
+                .orElse(ordinary);
     }
 
     /** The question about danger takes the place of that about a job, whose card still offers the step. */

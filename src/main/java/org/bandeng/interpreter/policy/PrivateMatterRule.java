@@ -26,11 +26,13 @@ record PrivateMatterRule(Turn turn, Situation situation, Clause said, Decision d
                 : asReport(command));
     }
 
-    /** The company would get a question about its business, and anger that has the category of a repair. */
+    /** The company would get a question about its business, and anger that has the category of a repair. An express accusation gets its ticket however unsure the model is. */
     private Command asReport(Command command) {
         boolean forCompany = command instanceof GeneralCommand.Complain anger
                 ? isMoreThanAnger(anger.words().script())
-                : command instanceof GeneralCommand.Ask && Secrecy.kindOf(said) == MatterKind.ACCUSATION;
+                : (command instanceof GeneralCommand.Ask
+                                || (command instanceof GeneralCommand.Unclear && said.has(Cue.COMPLAINT)))
+                        && Secrecy.kindOf(said) == MatterKind.ACCUSATION;
         return Optional.of(said)
                 .filter(any -> forCompany
                         && !turn.startsReport()

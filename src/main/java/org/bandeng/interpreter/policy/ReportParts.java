@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.BarePlace;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Clause.Problem;
 import org.bandeng.interpreter.clause.NewMatter;
@@ -19,7 +20,10 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
 
-/** Gives a part of a message its own ticket if it names its own problem, and only then. The other parts stay with a report. */
+/**
+ * Gives a part of a message its own ticket only if it has its own problem, and its own address or a cue; see {@link
+ * NewMatter#splitsOff}. The other parts stay with a report.
+ */
 record ReportParts(Turn turn, Situation situation, Clause said, Decision decision) {
 
     Decision apply() {
@@ -84,7 +88,7 @@ record ReportParts(Turn turn, Situation situation, Clause said, Decision decisio
         List<Input.Words> leading = new ArrayList<>();
         for (Input.Words part : parts) {
             int last = matters.size() - 1;
-            if (said.read(part).mayBeReport() && (last < 0 || leaves(part, matters.get(last)))) {
+            if (hasOwnProblem(said.read(part)) && (last < 0 || leaves(part, matters.get(last)))) {
                 matters.add(part);
             } else if (last < 0) {
                 leading.add(part);
@@ -99,6 +103,11 @@ record ReportParts(Turn turn, Situation situation, Clause said, Decision decisio
         return matters;
     }
 
+    /** The model takes 门禁旁边 for a report about the door, although it only says where. */
+    private boolean hasOwnProblem(Clause part) {
+        return part.mayBeReport() && (said.announcesMatter() || !BarePlace.isLandmark(part));
+    }
+
     private boolean leaves(Input.Words part, Input.Words before) {
         Clause words = said.read(part);
         NewMatter.Earlier earlier =
@@ -106,7 +115,7 @@ record ReportParts(Turn turn, Situation situation, Clause said, Decision decisio
         NewMatter evidence = new NewMatter(words, part.at(words.place()), words.probability(Label::isReport));
         return isSurelySeveral()
                 && (said.announcesMatterAt(Math.max(1, words.start()))
-                        || (said.isChat() ? evidence.leaves(earlier) : evidence.hasCueOrPlace(earlier)));
+                        || (said.isChat() ? evidence.splitsOff(earlier) : evidence.hasCueOrPlace(earlier)));
     }
 
     /** One ticket loses no words, while a needless second one sends somebody out for nothing. */

@@ -122,13 +122,11 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
     }
 
     /**
-     * The main problem decides. A later sentence about something else only adds weight to it, unless it plainly reports a listed fault
-     * in a few words.
+     * A later sentence about something else than the main problem counts only if it surely names a row. It may be long, or tell of the
+     * past: a letter about fumes mentions the stored fuel, and one about parking last week's accident.
      */
     private boolean counts(Clause sentence, Match match, String category) {
-        return category.isEmpty()
-                || !(isGeneral(category) || Problems.isUnlike(sentence, category))
-                || (match.isSure() && isClearReport(sentence, match) && !sentence.isPastOrSupposed());
+        return category.isEmpty() || !(isGeneral(category) || Problems.isUnlike(sentence, category)) || match.isSure();
     }
 
     private boolean isGeneral(String category) {
@@ -183,7 +181,8 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
                 : news(ticket.words(), words)
                         .filter(_ -> !onlyAsks(ticket.words(), words))
                         .filter(match -> words.isChat() || !turn.isInStory() || counts(words, match, ticket.script()))
-                        .filter(any -> words.statesFault()
+                        .filter(match -> words.statesFault()
+                                || (match.isSure() && !words.isShort())
                                 || words.probability(label -> label.isSmallTalk() || label.isAside())
                                         < Thresholds.SMALL_TALK);
     }
@@ -210,7 +209,7 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
         return decision.each(FollowUpCommand.class)
                 .filter(about -> about.ticket().equals(ticket))
                 .map(about -> said.read(about.words()))
-                .findFirst()
+                .reduce((first, next) -> first.today().isEmpty() && next.today().isPresent() ? next : first)
                 .orElseGet(() -> decision.each(DialogCommand.Start.class)
                         .filter(turn::startsReport)
                         .flatMap(start -> start.requests().stream())

@@ -191,8 +191,14 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                 && command instanceof GeneralCommand.Unclear
                 && decision instanceof Decision.Execute
                 && !said.statesFault()
-                && turn.readings().shareOf(Label::isSalutation)
+                && turn.readings().shareOf(WordingRules::introduces)
                         >= (turn.message().mayTellOfHarm() ? Thresholds.SMALL_TALK : Thresholds.LIKELY);
+    }
+
+    /** Whoever says who they are often says where they live, so the model wavers between the two. */
+    private static boolean introduces(Label label) {
+        return label.isSalutation()
+                || (label.verb() == Verb.SET_HOME && label.kind().isEmpty());
     }
 
     /** A script whose subject they name asks what is wrong by itself. */

@@ -19,6 +19,7 @@ import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.OpenQuestion;
 import org.bandeng.interpreter.OptionReader;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
@@ -107,9 +108,10 @@ public record AnswerBuilder(Situation situation, Message message) {
                         .orElse(asked.tickets()));
     }
 
-    /** 着火是昨天的事 only repeats the sign that was asked about. */
+    /** 着火是昨天的事 only repeats the sign that was asked about, and 万一着火了 goes on with the story. */
     private boolean hasNewSign(Confirmation asked) {
         return message.dangerSign().isPresent()
+                && !Clause.of(situation, message).isPastOrSupposed()
                 && !HazardWords.kindsIn(asked.words()).containsAll(HazardWords.kindsIn(message.text()))
                 && !YesNo.hasDenialOfDanger(message.text(), situation.texts());
     }

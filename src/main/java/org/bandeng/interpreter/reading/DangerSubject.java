@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bandeng.dialog.HomeRepair;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.PlaceMatch;
 import org.bandeng.dialog.Script;
@@ -33,7 +34,14 @@ record DangerSubject(Situation situation, String kind, Input.Words words, Messag
             "electric", Set.of(UTILITIES, "lighting", "ev-charging"),
             "fire", Set.of(UTILITIES, "ev-charging", "security-fire"),
             "manhole", Set.of("road-drainage"),
-            "collapse", Set.of("road-drainage", "facilities", "greening", "security-fire", "illegal-building"));
+            "collapse",
+                    Set.of(
+                            "road-drainage",
+                            "facilities",
+                            HomeRepair.CATEGORY,
+                            "greening",
+                            "security-fire",
+                            "illegal-building"));
 
     /** Neighbours may follow a repair, and must not learn of these. */
     private static final Set<String> PERSONAL = Set.of("suicide", "crime", "missing");

@@ -18,8 +18,7 @@ public record VisitBesideStaff(Situation situation, Message message) {
                         .noneMatch(ticket -> ticket.visit().hasTime())) {
             return situation;
         }
-        Situation alone = situation.withSender(new Situation.Sender(
-                situation.sender().staff(), false, situation.sender().clerkSinceSurvey()));
+        Situation alone = situation.withSender(situation.sender().withWithStaff(false));
         String text = message.text();
         if (new ScheduleBuilder(alone, message).exact().isPresent() || answersWithTime()) {
             return alone;

@@ -27,6 +27,7 @@ public record EnglishTicketFormatter(NotificationTexts texts, PlaceDirectory dir
         Map<String, String> values = new HashMap<>(chinese);
         values.put("ticket.number", ticket.number().toString());
         values.put("ticket.title", title(ticket));
+        values.put("ticket.subject", "");
         values.put("ticket.place", place);
         values.put("ticket.due", deadline);
         values.put("due", deadline);

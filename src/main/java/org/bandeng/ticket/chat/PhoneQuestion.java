@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
+import org.bandeng.dialog.HomeRepair;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketRepository;
 import org.springframework.stereotype.Component;
@@ -15,8 +16,8 @@ import reactor.core.publisher.Mono;
 class PhoneQuestion {
 
     /** With a room, these are mostly work inside the flat. In a report of noise or a dispute, the room is often somebody else's. */
-    private static final Set<String> INDOOR_WORK =
-            Set.of("water-power-gas-heating", "road-drainage", "facilities", "lighting", "security-fire");
+    private static final Set<String> INDOOR_WORK = Set.of(
+            "water-power-gas-heating", "road-drainage", "facilities", HomeRepair.CATEGORY, "lighting", "security-fire");
 
     private static final Pattern ROOM = Pattern.compile("[0-9]{3,4}\\D?$");
 

@@ -388,11 +388,14 @@ class TicketActionExecutor implements DialogActionExecutor {
     /** Returns the ticket's script variables. */
     Map<String, String> scriptVariables(Ticket ticket, MessageContext context) {
         Ticket seen = ticket.asSeenBy(context.resident().id(), context.directory());
-        Map<String, String> values = formatter
-                .forResidents()
+        Map<String, String> values = forResident(context)
                 .scriptVariables(
                         seen, context.release().notices(), context.owners().organisations());
         return context.isEnglish() ? formatter.inEnglish(context.directory()).translate(values, seen) : values;
+    }
+
+    private TicketFormatter forResident(MessageContext context) {
+        return formatter.forResidents().withNameMask(context.reader()::mask);
     }
 
     private Mono<Map<String, String>> similar(DialogAction.FindSimilar similar, MessageContext context) {
@@ -594,7 +597,7 @@ class TicketActionExecutor implements DialogActionExecutor {
     private Input.Outcome outcome(List<Ticket> found, MessageContext context) {
         List<Candidate> offered = context.isEnglish()
                 ? formatter.inEnglish(context.directory()).candidates(found)
-                : formatter.forResidents().candidates(found, context.release().notices());
+                : forResident(context).candidates(found, context.release().notices());
         long open = found.stream().filter(ticket -> ticket.status().isOpen()).count();
         Map<String, String> values = Map.of(
                 "tickets.count", String.valueOf(found.size()),

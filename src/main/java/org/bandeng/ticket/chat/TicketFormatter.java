@@ -13,8 +13,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import lombok.AccessLevel;
 import lombok.RequiredArgsConstructor;
+import lombok.With;
 import org.bandeng.community.Organisations;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.dialog.Candidate;
@@ -26,6 +28,7 @@ import org.bandeng.ticket.Level;
 import org.bandeng.ticket.OnHold;
 import org.bandeng.ticket.Resolution;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketCorrections;
 import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.appointment.Appointment;
 import org.bandeng.ticket.appointment.Proposal;
@@ -51,14 +54,18 @@ public class TicketFormatter {
     private final Clock clock;
     private final boolean spoken;
 
+    /** Hides the names of estates, so that nobody in 大坑村 is said to have reported a pothole. */
+    @With
+    private final UnaryOperator<String> nameMask;
+
     @Autowired
     public TicketFormatter(PublishedDialogs dialogs, Clock clock) {
-        this(dialogs, clock, false);
+        this(dialogs, clock, false, UnaryOperator.identity());
     }
 
     /** Returns a formatter that words deadlines as a person would say them: 明天上午. */
     public TicketFormatter forResidents() {
-        return new TicketFormatter(dialogs, clock, true);
+        return new TicketFormatter(dialogs, clock, true, nameMask);
     }
 
     public EnglishTicketFormatter inEnglish(PlaceDirectory directory) {
@@ -84,8 +91,14 @@ public class TicketFormatter {
                 : ticket.status().code();
     }
 
-    /** Returns the status with office and deadline: 已派单，等待接单（幸福里物业服务中心，最晚今天17:30）. */
+    /** Returns the status with office and deadline: 已派单，等待接单，幸福里物业服务中心最晚今天17:30接单. */
     public String statusWithDeadline(Ticket ticket, NotificationTexts texts) {
+        return statusWithDeadline(ticket, ticket.office(), texts);
+    }
+
+    private String statusWithDeadline(Ticket ticket, String office, NotificationTexts texts) {
+        Map<String, String> values = notificationVariables(ticket);
+        values.put("ticket.office", office);
         String until = switch (ticket.status()) {
             case OPENED, DISPATCHED -> "until-accepted";
             case ACCEPTED, IN_PROGRESS -> "until-resolved";
@@ -94,8 +107,7 @@ public class TicketFormatter {
         };
         return until.isEmpty()
                 ? status(ticket, texts)
-                : status(ticket, texts)
-                        + texts.render(until, with(notificationVariables(ticket), "next", next(ticket, texts)));
+                : status(ticket, texts) + texts.render(until, with(values, "next", next(ticket, texts)));
     }
 
     /** Returns the text that names the next escalation level, or an empty string at the highest level. */
@@ -113,10 +125,24 @@ public class TicketFormatter {
         return facts;
     }
 
-    /** Formats a ticket in one line, for readers who may know its number. */
-    String line(Ticket ticket, NotificationTexts texts) {
-        return "编号 %s %s".formatted(ticket.number(), line(ticket, ticket.title(), ticket.placeText(), texts))
+    /** Formats a ticket in one sentence, for readers who may know its number. It has no full stop, because scripts add theirs. */
+    private String line(Ticket ticket, String office, NotificationTexts texts) {
+        String subject = subject(ticket);
+        String title = subject.isEmpty() ? ticket.title() : subject;
+        return "编号 %s，%s".formatted(ticket.number(), line(ticket, title, ticket.placeText(), office, texts))
                 + visit(ticket, texts);
+    }
+
+    /** The summary also has the answer to the question what is wrong. Later additions do not count, and after a correction, it is not known which thing is meant. */
+    private String subject(Ticket ticket) {
+        return dialogs.scripts()
+                .named(ticket.category())
+                .filter(_ -> !ticket.summary().contains(TicketCorrections.CORRECTION))
+                .map(script -> script.head().subjects())
+                .filter(subjects -> !subjects.names().isEmpty())
+                .map(subjects ->
+                        subjects.firstIn(nameMask.apply(ticket.summary().split("；", 2)[0])))
+                .orElse("");
     }
 
     /** Returns the words about the visit that follow a status; empty if the ticket has ended or no time was named. */
@@ -145,13 +171,22 @@ public class TicketFormatter {
                 .named(ticket.category())
                 .map(script -> script.head().subjects().namedIn(ticket.words()))
                 .orElse(Set.of());
-        return line(ticket, subjects.isEmpty() ? ticket.title() : String.join("、", subjects), place, release.notices());
+        String title = subjects.isEmpty() ? ticket.title() : String.join("、", subjects);
+        return line(ticket, title, place, ticket.office(), release.notices());
     }
 
-    private String line(Ticket ticket, String title, String place, NotificationTexts texts) {
-        String when = day(LocalDate.ofInstant(ticket.openedAt(), clock.getZone()));
-        return "%s（%s）：%s"
-                .formatted(title, place.isEmpty() ? when : place + "，" + when, statusWithDeadline(ticket, texts));
+    private String line(Ticket ticket, String title, String place, String office, NotificationTexts texts) {
+        return texts.render(
+                place.isEmpty() ? "ticket-line-no-place" : "ticket-line",
+                Map.of(
+                        "title",
+                        title,
+                        "place",
+                        place,
+                        "time",
+                        day(LocalDate.ofInstant(ticket.openedAt(), clock.getZone())),
+                        "ticket.status",
+                        statusWithDeadline(ticket, office, texts)));
     }
 
     private String day(LocalDate day) {
@@ -164,7 +199,7 @@ public class TicketFormatter {
         List<Candidate> listed = new ArrayList<>();
         int length = 0;
         for (Ticket ticket : tickets) {
-            Candidate candidate = new Candidate(ticket.number().toString(), line(ticket, texts));
+            Candidate candidate = new Candidate(ticket.number().toString(), line(ticket, ticket.office(), texts));
             length += candidate.name().length() + 1;
             if (length > Variable.MAX_LIST_LENGTH) {
                 break;
@@ -186,6 +221,8 @@ public class TicketFormatter {
         values.put("ticket.office", ticket.office());
         values.put("ticket.spoken_office", office(ticket, texts));
         values.put("ticket.title", ticket.title());
+        values.put("ticket.category", ticket.category());
+        values.put("ticket.subject", subject(ticket));
         values.put("ticket.place", ticket.placeText());
         ticket.parking().fields().forEach(field -> values.put("ticket." + field.getKey(), field.getValue()));
         values.put("ticket.status", ticket.status().code());
@@ -198,7 +235,7 @@ public class TicketFormatter {
         values.put("ticket.be_at_home", routing.answer(ticket.category(), Routing.Answers::beAtHome));
         values.put("ticket.late", String.valueOf(ticket.isOverdue(now)));
         values.put("ticket.fresh", String.valueOf(now.isBefore(ticket.openedAt().plus(FRESH_FOR))));
-        values.put("ticket.line", line(ticket, texts).replace("（" + ticket.office(), "（" + office(ticket, texts)));
+        values.put("ticket.line", line(ticket, office(ticket, texts), texts));
         return values;
     }
 

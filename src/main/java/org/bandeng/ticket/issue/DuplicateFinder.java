@@ -14,6 +14,7 @@ import org.bandeng.data.DueJob;
 import org.bandeng.data.Sql;
 import org.bandeng.data.SqlParameters;
 import org.bandeng.data.Write;
+import org.bandeng.dialog.HomeRepair;
 import org.bandeng.nlu.IncrementalClustering;
 import org.bandeng.nlu.TextVector;
 import org.bandeng.ticket.Ticket;
@@ -162,12 +163,12 @@ class DuplicateFinder implements TicketListener {
 
     /**
      * Returns tickets of the same category that are close in place and time. Tickets without a place are compared only with
-     * each other, and with nothing where they may be in different estates.
+     * each other, and with nothing where they may be in different estates. A repair in a flat is a problem of its own.
      */
     private Flux<Candidate> candidates(UnclusteredTicket ticket, PlaceDirectory directory, PendingIssues pending) {
         Place place =
                 ticket.place() == null ? null : directory.place(ticket.place()).orElse(null);
-        if (place == null && directory.hasSeveralEstates()) {
+        if (HomeRepair.is(ticket.category()) || (place == null && directory.hasSeveralEstates())) {
             return Flux.empty();
         }
         boolean spreads = comparison.affectsCompound(

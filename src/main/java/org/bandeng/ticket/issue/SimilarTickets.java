@@ -15,6 +15,7 @@ import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
+import org.bandeng.dialog.HomeRepair;
 import org.bandeng.dialog.Subjects;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.TextVector;
@@ -91,6 +92,9 @@ public class SimilarTickets {
             PlaceDirectory directory,
             String words,
             TextAnalyses analyses) {
+        if (HomeRepair.is(category)) {
+            return Mono.empty();
+        }
         boolean spreads = comparison.affectsCompound(category, words);
         Set<String> subjects = comparison.subjects(category, words);
         List<Long> places = List.copyOf(NearbyPlaces.of(place, directory, spreads));

@@ -128,10 +128,7 @@ public final class Holders {
                 && !criteria.aboutCompany()
                 && levelByEmployer(person, place).equals(Optional.of(Level.COMMUNITY))
                 && organisations.companyAt(place).isPresent()
-                && !rules.deadlines()
-                        .routing()
-                        .trades()
-                        .containsKey(criteria.kind().id())
+                && rules.deadlines().routing().chosenFor(criteria.kind().id()).isEmpty()
                 && rules.route(criteria).filter(rule -> !rule.role().isEmpty()).isEmpty();
     }
 

@@ -25,6 +25,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.community.Trade;
+import org.bandeng.dialog.HomeRepair;
 import org.bandeng.nlu.MatterKind;
 import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.question.EverydayQuestions;
@@ -85,6 +86,7 @@ public record RequestKind(String id, @Nullable Predicate<String> words, Level le
             whole("road-drainage", REPAIRER, PLUMBER),
             whole("elevator", LIFT_MECHANIC, REPAIRER, ELECTRICIAN),
             whole("facilities", REPAIRER, PLUMBER, ELECTRICIAN),
+            whole(HomeRepair.CATEGORY, REPAIRER, PLUMBER, ELECTRICIAN),
             part("ev-charging/conduct", "飞线|[私乱]拉|拉.{0,3}线|楼道|[上进]楼|电梯|[家屋]里|大厅|走廊|占|乱停", GUARD, FIRE_WARDEN),
             whole("ev-charging", ELECTRICIAN, REPAIRER),
             whole("sanitation", CLEANER),

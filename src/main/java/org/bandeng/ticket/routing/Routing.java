@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bandeng.dialog.HomeRepair;
 import org.bandeng.ticket.Level;
 import org.bandeng.ticket.Resolution;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,9 @@ public record Routing(
     /** A driver who cannot leave or park is waiting beside the car. */
     private static final Duration CAR_IN_THE_WAY = Duration.ofHours(3);
 
+    /** Its rules and people also serve repairs in a flat, which the files of most offices do not name. */
+    private static final String FACILITIES = "facilities";
+
     public Routing {
         levels = new EnumMap<>(levels);
         routes = List.copyOf(routes);
@@ -77,13 +81,18 @@ public record Routing(
     /**
      * The office's answers to two questions that residents ask after a report. Either may be empty.
      *
-     * @param categories the categories that they are true of; empty for any
+     * @param categories the categories that they are true of; empty for any but repairs in a flat
      * @param cost whether the work costs money
      * @param beAtHome whether somebody must be at home
      */
     public record Answers(Set<String> categories, String cost, String beAtHome) {
         public Answers {
             categories = Set.copyOf(categories);
+        }
+
+        /** "It is free" and "nobody need stay in" are mostly written with the common parts in mind. */
+        private boolean areTrueOf(String category) {
+            return categories.contains(category) || (categories.isEmpty() && !HomeRepair.is(category));
         }
     }
 
@@ -105,7 +114,7 @@ public record Routing(
     /** Returns the office's answer to one question for a category, or an empty string if it has given none. */
     public String answer(String category, Function<Answers, String> question) {
         return answers.stream()
-                .filter(each -> each.categories.isEmpty() || each.categories.contains(category))
+                .filter(each -> each.areTrueOf(category))
                 .map(question)
                 .filter(answer -> !answer.isEmpty())
                 .findFirst()
@@ -175,15 +184,31 @@ public record Routing(
     public record FeedbackSettings(Duration remind, Duration unconfirmed, int share, Duration check) {}
 
     /**
-     * Finds the first matching rule.
+     * Finds the first matching rule. A repair in a flat counts as one of the facilities, unless a matching rule names it.
      *
      * @param around the full names of the place and its enclosing places
      * @return empty if no rule matches, so a dispatcher must decide
      */
     Optional<Route> route(String category, List<String> around, boolean isUrgent, boolean isOpen) {
+        boolean follows = HomeRepair.is(category)
+                && routes.stream()
+                        .noneMatch(route -> route.categories.contains(category)
+                                && route.matches(category, around, isUrgent, isOpen));
         return routes.stream()
-                .filter(route -> route.matches(category, around, isUrgent, isOpen))
+                .filter(route -> route.matches(follows ? FACILITIES : category, around, isUrgent, isOpen))
                 .findFirst();
+    }
+
+    /** Returns the titles and names that the office has chosen for a kind of request; empty if it has left the choice to us. */
+    Optional<List<String>> chosenFor(String kind) {
+        return Optional.ofNullable(trades.get(kind)).or(() -> inheritedBy(kind));
+    }
+
+    /** Returns the choice that holds while a kind has no row. Repairs in a flat have that of the facilities, if one rule takes both. */
+    Optional<List<String>> inheritedBy(String kind) {
+        boolean follows = HomeRepair.is(kind)
+                && route(kind, List.of(), false, true).equals(route(FACILITIES, List.of(), false, true));
+        return follows ? Optional.ofNullable(trades.get(FACILITIES)) : Optional.empty();
     }
 
     boolean namesPlaces() {
@@ -209,7 +234,7 @@ public record Routing(
     /** A script that no rule names needs none once somebody is chosen for it. */
     Optional<Route> routeByTrade(RequestKind kind) {
         Level level = levels.containsKey(Level.COMPOUND) ? Level.COMPOUND : Level.COMMUNITY;
-        return Optional.ofNullable(trades.get(kind.id()))
+        return chosenFor(kind.id())
                 .filter(chosen -> !chosen.isEmpty())
                 .map(chosen -> new Route(Set.of(), Set.of(), null, null, level, "", null));
     }

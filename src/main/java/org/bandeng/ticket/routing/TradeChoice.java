@@ -81,7 +81,7 @@ public final class TradeChoice {
                 .toList();
         Predicate<String> elsewhere =
                 other -> served.stream().allMatch(each -> holdersAt(other, each).isEmpty());
-        Stream<String> kept = routing().trades().getOrDefault(kind(), List.of()).stream()
+        Stream<String> kept = routing().chosenFor(kind()).orElse(List.of()).stream()
                 .flatMap(other -> elsewhere.test(other)
                         ? Stream.of(other)
                         : roles.holdersOf(other).stream().map(StaffMember::name).filter(elsewhere));

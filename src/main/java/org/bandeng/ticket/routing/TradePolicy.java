@@ -103,7 +103,7 @@ record TradePolicy(Routing routing, RoleAssignments roles, Predicate<String> hel
 
     /** Returns the office's choice in the grid; empty if it made none, or if none of the chosen serves the place. */
     Optional<List<List<String>>> chosenFor(RequestKind kind) {
-        return Optional.ofNullable(routing.trades().get(kind.id()))
+        return routing.chosenFor(kind.id())
                 .filter(chosen -> chosen.isEmpty() || chosen.stream().anyMatch(held))
                 .map(chosen -> List.of(chosen));
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A row of 谁管哪类事, for the community as a whole.
  *
  * @param script the title of the kind's script
- * @param usual the titles that are asked first unless the office chooses others
+ * @param usual who is asked first unless the office chooses others for this row
  * @param chosen the office's titles and names; null if it has left the row alone
  * @param people who is asked first; empty if the dispatchers get the request
  */
@@ -32,7 +32,7 @@ public record TradeRow(
                     return new TradeRow(
                             kind.id(),
                             script.title(),
-                            usual,
+                            routing.inheritedBy(kind.id()).orElse(usual),
                             routing.trades().get(kind.id()),
                             asked.stream()
                                     .flatMap(title -> roles.holdersOf(title).stream())

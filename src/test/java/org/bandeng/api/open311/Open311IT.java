@@ -206,6 +206,17 @@ class Open311IT {
                 .contains("noise");
     }
 
+    @Test
+    void repairsInAFlatAreNeitherListedNorPublished() throws Exception {
+        TestResident resident = TestResident.of(program);
+        resident.says("你好");
+        TicketNumber lock = Staff.wangFang(program).registersFor(resident.openId(), "home-repair", "5号楼1单元", "门锁坏了");
+
+        assertThat(get("services.json").body()).doesNotContain("home-repair");
+        assertThat(get("requests.json").body()).doesNotContain("入户维修");
+        assertThat(get("requests/" + lock + ".json").statusCode()).isEqualTo(404);
+    }
+
     private static JsonNode row(HttpResponse<String> answer, TicketNumber number) {
         for (JsonNode each : JSON.readTree(answer.body())) {
             if (each.path("service_request_id").asString().equals(number.toString())) {

@@ -94,6 +94,18 @@ class DangerRulesTest {
         assertThat(decide(text)).isInstanceOf(Decision.Execute.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"卧室的窗帘架子松了快要掉下来了", "橱柜门快掉下来了", "隔壁厂子又在排废气，闻着想吐", "饭店的油烟熏得我头晕恶心", "化粪池还在往外冒"})
+    void smallThingsAndFumesAreNoEmergency(String text) {
+        assertThat(ForcedReadings.of("", text).outcomes()).noneMatch(DangerRulesTest::raisesAlarm);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"房顶快要塌下来了", "外墙砖正在往下掉，下面有人", "柜子倒了把老人压住了", "家里燃气泄漏，闻着想吐", "他拿刀下来了快报警"})
+    void emergencyInLikeWordsRaisesTheAlarm(String text) {
+        assertThat(decide(text).commands()).hasAtLeastOneElementOfType(EmergencyCommand.RaiseAlarm.class);
+    }
+
     private static Decision decide(String text) {
         ForcedReadings turn = ForcedReadings.of("", text);
         return new CommandPolicy(

@@ -97,7 +97,7 @@ class RemarkOrMatterTest {
         String words = "窗户的事记了没";
         ForcedReadings forced = forced(words, ticket("t1", "water-power-gas-heating", "我家窗户漏风 暖气不热", "1m"));
 
-        assertThat(categories(decide(forced, start(words)))).containsExactly("facilities");
+        assertThat(categories(decide(forced, start(words)))).containsExactly("home-repair");
     }
 
     @ParameterizedTest

@@ -56,10 +56,10 @@ class TicketFormatterTest {
 
     @ParameterizedTest
     @CsvSource({
-        "DISPATCHED, COMPOUND, , 已派单，等待接单（幸福物业，最晚今天17:30接单，过时报社区）",
-        "IN_PROGRESS, COMPOUND, , 处理中（幸福物业，最晚今天17:30办好，过时报社区）",
-        "ACCEPTED, COMMUNITY, , 已接单（幸福物业，最晚今天17:30办好）",
-        "WAITING, COMPOUND, , 等待中（幸福物业，最晚今天17:30接着办）",
+        "DISPATCHED, COMPOUND, , 已派单，等待接单，幸福物业最晚今天17:30接单，过时报社区",
+        "IN_PROGRESS, COMPOUND, , 处理中，幸福物业最晚今天17:30办好，过时报社区",
+        "ACCEPTED, COMMUNITY, , 已接单，幸福物业最晚今天17:30办好",
+        "WAITING, COMPOUND, , 等待中，幸福物业最晚今天17:30接着办",
         "RESOLVED, COMPOUND, FIXED, 已办结，等您评价",
         "CLOSED, COMPOUND, FIXED, 已解决",
         "CLOSED, COMPOUND, EXPLAINED, 已说明原因",
@@ -76,7 +76,8 @@ class TicketFormatterTest {
     void aNeighbourSeesNeitherTheNumberNorTheReportersWords(String words, String subject) {
         Ticket ticket = ticket(1010, words, TicketStatus.RESOLVED, Level.COMPOUND, Resolution.FIXED);
 
-        assertThat(FORMATTER.lineForNeighbour(ticket, "3号楼", RELEASE)).isEqualTo(subject + "（3号楼，11月23日）：已办结，等您评价");
+        assertThat(FORMATTER.lineForNeighbour(ticket, "3号楼", RELEASE))
+                .isEqualTo("3号楼的" + subject + "是11月23日登记的，目前已办结，等您评价");
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.bandeng.ticket.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,17 @@ class RoutingTest {
             List.of(),
             Map.of(),
             Routing.DEFAULT.jobLimit());
+
+    @ParameterizedTest
+    @CsvSource({"'for: [facilities], ', ''", "'', ''", "'for: [facilities, home-repair], ', 不收钱"})
+    void onlyAnAnswerThatNamesItIsGivenForAFlat(String categories, String answer) {
+        String text = "answers: [{ %scost: 不收钱 }]".formatted(categories);
+        Routing routing =
+                RoutingFile.read("routing.yaml", text, List.of("facilities", "home-repair"), new ArrayList<>());
+
+        assertThat(routing.answer("facilities", Routing.Answers::cost)).isEqualTo("不收钱");
+        assertThat(routing.answer("home-repair", Routing.Answers::cost)).isEqualTo(answer);
+    }
 
     @ParameterizedTest
     @CsvSource(textBlock = """

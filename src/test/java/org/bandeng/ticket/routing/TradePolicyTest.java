@@ -168,6 +168,27 @@ class TradePolicyTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            '' | '' | 综合维修
+            '' | facilities: [电工] | 电工
+            '' | facilities: [] | ''
+            '' | facilities: [电工], home-repair: [水暖工] | 水暖工
+            for: [facilities], role: 绿化 | '' | 绿化
+            for: [facilities], places: [幸福里3号楼], role: 绿化 | facilities: [电工] | 绿化
+            for: [facilities, home-repair] | facilities: [电工] | 电工
+            for: [home-repair], role: 绿化 | facilities: [电工] | 绿化
+            for: [home-repair], places: [幸福里3号楼], role: 绿化 | facilities: [电工] | 绿化
+            for: [home-repair], places: [幸福里5号楼], role: 绿化 | facilities: [电工] | 电工
+            """)
+    void aRepairInAFlatFollowsTheFacilitiesUnlessItIsNamed(String route, String trades, String title)
+            throws IOException {
+        String first = route.isEmpty() ? "" : "  - { level: compound, %s }\n".formatted(route);
+        String rules = rules().replace("routes:\n", "routes:\n" + first) + "trades: { %s }".formatted(trades);
+
+        assertThat(asked(OFFICE, rules, "home-repair", "抽屉坏了")).isEqualTo(title);
+    }
+
     @Test
     void aChoiceWithoutAHolderFallsBack() throws IOException {
         areas.put("客服", SampleTown.placeId("2单元"));
@@ -213,7 +234,7 @@ class TradePolicyTest {
                     null);
             posts.add(new AreaRole(holder, title, areas.get(title), null, 1, BusinessCalendar.alwaysOpen()));
         }
-        Routing routing = RoutingFile.read("routing.yaml", rules, List.of(category), new ArrayList<>());
+        Routing routing = RoutingFile.read("routing.yaml", rules, List.of(category, "facilities"), new ArrayList<>());
         RoleAssignments roles = new RoleAssignments(posts, workload, Map.of());
         return new AssignmentPolicy(
                         new Deadlines(routing, BusinessCalendar.alwaysOpen(), ZoneOffset.UTC),

@@ -199,6 +199,7 @@ public class NotificationService {
     /**
      * Erases the notifications to staff and volunteers about a resident's ticket. One that still waits keeps its recipient, who is told
      * the present state instead. The bot's replies to them go too if they name the ticket, except an alarm that has not arrived.
+     * A status names the thing instead of the ticket's title, so 编号 before the number counts too.
      */
     public Mono<Void> eraseCopies(long ticketId, long ticketNumber) {
         return sql.execute("""
@@ -207,7 +208,8 @@ public class NotificationService {
                         or notice in ('work-added', 'volunteer-request') and facts ->> 'number' = $2::text
                         or (kind = 'sealed' or notice like 'work-referral-%') and facts ->> 'ticket.number' = $2::text),
                 replies as (update message m set content = '' from (select distinct resident_id, title from copies) told
-                    where m.resident_id = told.resident_id and m.author = 'bot' and strpos(m.content, told.title) > 0
+                    where m.resident_id = told.resident_id and m.author = 'bot'
+                        and (strpos(m.content, told.title) > 0 or m.content ~ ('编号 ?' || $2::text || '($|[^0-9])'))
                         and m.content ~ ('(^|[^0-9])' || $2::text || '($|[^0-9])')
                         and not exists (select from delivery where message_id = m.id and urgent and status <> 'sent') returning m.id),
                 unsent as (delete from delivery where status in ('pending', 'held')

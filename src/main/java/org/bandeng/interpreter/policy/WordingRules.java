@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.policy;
 
+import org.bandeng.dialog.slot.PlaceWords;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
@@ -161,7 +162,7 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
             return decision;
         }
         Command only = decision.only();
-        if (isSalutation(only)) {
+        if (isSalutation(only) || isIntroduction(only)) {
             return Decision.of(new GeneralCommand.Inform("go-ahead"));
         }
         if (only == null || turn.subject() != null || !situation.asked().isEmpty()) {
@@ -183,16 +184,43 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
 
     /** The reply opens no dialog, so the words become no part of the report that follows. */
     private boolean isSalutation(@Nullable Command command) {
-        boolean idle = !turn.isInStory()
-                && !situation.isAsking(asked -> !asked.vague())
-                && !turn.withStaff()
-                && situation.emergency() == null;
-        return idle
+        return mayOpen()
                 && command instanceof GeneralCommand.Unclear
-                && decision instanceof Decision.Execute
-                && !said.statesFault()
                 && turn.readings().shareOf(WordingRules::introduces)
                         >= (turn.message().mayTellOfHarm() ? Thresholds.SMALL_TALK : Thresholds.LIKELY);
+    }
+
+    private boolean mayOpen() {
+        return !turn.isInStory()
+                && !situation.isAsking(asked -> !asked.vague())
+                && !turn.withStaff()
+                && situation.emergency() == null
+                && decision instanceof Decision.Execute
+                && !said.statesFault();
+    }
+
+    /** The greeting's examples know introductions. The interpreter takes a street for an address, and 桂花园 for a report. */
+    private boolean isIntroduction(@Nullable Command command) {
+        return command != null
+                && (command.is(GeneralCommand.Unclear.class, GeneralCommand.PassOn.class) || turn.startsReport(command) || givesNoHome(command))
+                && mayOpen()
+                && !turn.isExact()
+                && !turn.message().mayTellOfHarm()
+                && isGreeting(said)
+                && said.parts().stream().allMatch(part -> isGreeting(part) || !part.mayBeReport());
+    }
+
+    private static boolean isGreeting(Clause words) {
+        return words.category().filter(script -> script.name().equals("greeting")).isPresent();
+    }
+
+    /** A street and an estate's name only introduce the writer. Among several estates, the name of one is worth keeping. */
+    private boolean givesNoHome(@Nullable Command command) {
+        return command instanceof GeneralCommand.SetHome home
+                && !turn.isAsked()
+                && !PlaceWords.fitAnyBuilding(said.text())
+                && (home.words().place().places().isEmpty()
+                        || (home.words().place().wide() && !turn.message().reader().directory().hasSeveralEstates()));
     }
 
     /** Whoever says who they are often says where they live, so the model wavers between the two. */

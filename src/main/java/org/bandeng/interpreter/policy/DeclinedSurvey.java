@@ -39,7 +39,17 @@ record DeclinedSurvey(Turn turn, Situation situation, Clause said, Decision deci
                 || (declines && verdict.onlyDeclinesRating() && !decision.has(GeneralCommand.RequestPerson.class))) {
             return Decision.of(decline);
         }
-        return declines ? before(decline, withoutQuestion(true)) : withoutQuestion(false);
+        return declines ? before(decline, withReader(withoutQuestion(true))) : withoutQuestion(false);
+    }
+
+    /** Nobody reads a note on a finished ticket, and the reason for a refusal may be a fault: 先把门修好再说. */
+    private Decision withReader(Decision rest) {
+        return rest.onlyAdds()
+                        && !rest.has(GeneralCommand.PassOn.class)
+                        && !turn.withStaff()
+                        && said.parts().stream().anyMatch(Clause::mayBeReport)
+                ? rest.withLast(RemarkRule.AS_REQUEST)
+                : rest;
     }
 
     /** The question which ticket the rest of the message is about stays. */

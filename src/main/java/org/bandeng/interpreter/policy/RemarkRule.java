@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.policy;
 
+import org.bandeng.interpreter.command.Verb;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +31,9 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
     private static final Set<String> FOR_STAFF = Set.of("question", "other", "cost", "who");
 
     /** Unlike words beside a note, it ranks with those who wait for a person. */
-    private static final Command AS_REQUEST = new GeneralCommand.PassOn("passed-on-brief");
+    static final Command AS_REQUEST = new GeneralCommand.PassOn("passed-on-brief");
+
+    private static final double MAYBE_NOT_FIXED = 0.2;
 
     Decision apply() {
         Decision kept = withRemark();
@@ -81,9 +84,10 @@ record RemarkRule(Turn turn, Situation situation, Clause said, Decision decision
         boolean read = turn.withStaff()
                 || kept.has(GeneralCommand.PassOn.class)
                 || (remark instanceof FollowUpCommand.Rate rate && rate.score() < ThresholdRule.LOWEST_GOOD_SCORE);
-        // What may be a matter for today must not rank with chatter.
-        Command passOn =
-                said.today().isPresent() && !said.has(Cue.REPAIRED) ? AS_REQUEST : GeneralCommand.PassOn.BESIDE_NOTE;
+        // What may be a matter for today, or a repair that has failed, must not rank with chatter.
+        boolean pressing = (said.today().isPresent() && !said.has(Cue.REPAIRED))
+                || turn.readings().probabilityOf(Verb.NOT_FIXED) >= MAYBE_NOT_FIXED;
+        Command passOn = pressing ? AS_REQUEST : GeneralCommand.PassOn.BESIDE_NOTE;
         return !read && readsLikeReport() ? kept.withLast(passOn) : kept;
     }
 

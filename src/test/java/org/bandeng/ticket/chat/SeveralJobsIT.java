@@ -187,7 +187,9 @@ class SeveralJobsIT extends TownStories {
     @Test
     void theCardEndsAJobThatTheResidentDeclines() {
         TicketNumber tap = accepted("1号楼4单元501马桶底座漏水");
-        assertThat(fitterZhao.says("法兰圈坏了 换要80 业主嫌贵不修了 说自己找人")).contains("msgmenucontent=办不了&msgmenuid=" + tap);
+        assertThat(fitterZhao.says("法兰圈坏了 换要80 业主嫌贵不修了 说自己找人")).contains("要按“办不了”结单");
+        fitterZhao.says("不是");
+        assertThat(fitterZhao.says("这家人说话挺冲的")).contains("msgmenucontent=办不了&msgmenuid=" + tap);
 
         assertThat(fitterZhao.taps(tap.toString(), "办不了")).contains("为什么办不了");
 

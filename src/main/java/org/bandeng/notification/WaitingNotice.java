@@ -70,13 +70,17 @@ public record WaitingNotice(
         return with(all, rewritten(text, quotes, dated));
     }
 
-    /** A note that begins with the ticket's status is our own wording. */
+    /** Our own note has the status and then its deadline, which earlier releases put in brackets. A worker may write 已接单，明天来. */
+    private static boolean isStatus(String words, String status) {
+        return words.startsWith(status + "（") || (words.startsWith(status + "，") && words.contains("最晚"));
+    }
+
     private Map<String, String> quotes(UnaryOperator<String> change) {
         String status = fact("ticket.status");
         Map<String, String> quotes = new HashMap<>();
         QUOTED.stream()
                 .map(this::fact)
-                .filter(words -> !words.isEmpty() && (status.isEmpty() || !words.startsWith(status + "（")))
+                .filter(words -> !words.isEmpty() && (status.isEmpty() || !isStatus(words, status)))
                 .forEach(words -> quotes.put(words, change.apply(words)));
         return quotes;
     }

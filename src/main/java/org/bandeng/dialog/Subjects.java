@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bandeng.chinese.Clauses;
 
 /**
  * The things that the reports of one script are about. They tell a broken slide from a broken bench in the same square.
@@ -51,9 +53,16 @@ public record Subjects(Map<String, String> names) {
         return named;
     }
 
-    /** Returns the standard name of the first subject in a text; empty if it names none. */
+    /**
+     * Returns the standard name of the thing that a report is about; empty if it names none. A doorway only says where it is, and so
+     * does a subject before 的: 单元门口有个长椅, 大厅外面的路灯.
+     */
     public String firstIn(String text) {
-        return namedIn(text).stream().findFirst().orElse("");
+        return Clauses.of(text.replace("门口", "口")).stream()
+                .flatMap(clause -> Stream.of(clause.substring(clause.indexOf('的') + 1), clause))
+                .flatMap(words -> namedIn(words).stream())
+                .findFirst()
+                .orElse("");
     }
 
     private String longestWordAt(String text, int at) {

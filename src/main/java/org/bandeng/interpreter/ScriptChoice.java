@@ -9,6 +9,7 @@ import org.bandeng.chinese.Clauses;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
+import org.bandeng.dialog.Subjects;
 import org.bandeng.nlu.Analysis;
 import org.bandeng.nlu.Understanding;
 
@@ -95,8 +96,10 @@ public record ScriptChoice(Scripts scripts, Understanding understanding) {
     private Optional<Script> byKeyword(String words) {
         List<Script> named = scripts.ticketScripts().stream()
                 .filter(script -> script.isNamedIn(words))
+                // A keyword may only be a landmark: 快递柜边上的灯不亮.
+                .filter(script ->
+                        !Subjects.of(script.head().about()).namedIn(words).isEmpty())
                 .toList();
-        // A keyword may only be a landmark: 快递柜边上的灯不亮.
         boolean overruled = named.size() == 1
                 && understanding.categories(words).stream()
                         .anyMatch(guess -> guess.probability() >= CERTAIN

@@ -23,7 +23,8 @@ class RepliesIT extends TownStories {
     private final TestResident auntLi = TestResident.of(program);
 
     @ParameterizedTest
-    @CsvSource({"3号楼2单元501马桶堵了, 马桶", "3号楼2单元声控灯坏了, 楼道灯", "3号楼2单元电梯坏了, 电梯故障"})
+    @CsvSource({"3号楼2单元501马桶堵了, 马桶", "3号楼2单元声控灯坏了, 楼道灯", "3号楼2单元电梯坏了, 电梯故障", "3号楼2单元门口有个长椅坏了, 座椅", "3号楼2单元大厅外面的路灯不亮, 路灯"
+    })
     void aReceiptNamesTheThing(String report, String name) {
         assertThat(auntLi.says(report)).contains("（" + name + "，幸福里3号楼2单元");
         assertThat(auntLi.says("进度")).contains("的" + name + "是").doesNotContain("（");

@@ -99,12 +99,13 @@ public class TicketFormatter {
     private String statusWithDeadline(Ticket ticket, String office, NotificationTexts texts) {
         Map<String, String> values = notificationVariables(ticket);
         values.put("ticket.office", office);
-        String until = switch (ticket.status()) {
-            case OPENED, DISPATCHED -> "until-accepted";
-            case ACCEPTED, IN_PROGRESS -> "until-resolved";
-            case WAITING -> "until-continued";
-            case RESOLVED, CLOSED, WITHDRAWN, MERGED -> "";
-        };
+        String until =
+                switch (ticket.status()) {
+                    case OPENED, DISPATCHED -> "until-accepted";
+                    case ACCEPTED, IN_PROGRESS -> "until-resolved";
+                    case WAITING -> "until-continued";
+                    case RESOLVED, CLOSED, WITHDRAWN, MERGED -> "";
+                };
         return until.isEmpty()
                 ? status(ticket, texts)
                 : status(ticket, texts) + texts.render(until, with(values, "next", next(ticket, texts)));
@@ -128,7 +129,8 @@ public class TicketFormatter {
     /** Formats a ticket in one sentence, for readers who may know its number. It has no full stop, because scripts add theirs. */
     private String line(Ticket ticket, String office, NotificationTexts texts) {
         String subject = subject(ticket);
-        String title = subject.isEmpty() ? ticket.title() : subject;
+        // Staff know a job by the category that their pushes name.
+        String title = subject.isEmpty() || !spoken ? ticket.title() : subject;
         return "编号 %s，%s".formatted(ticket.number(), line(ticket, title, ticket.placeText(), office, texts))
                 + visit(ticket, texts);
     }

@@ -18,6 +18,7 @@ class ReportPartsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             6栋2单元门禁旁边， / 有人把一个车库改成了出租房， / 做饭油烟直接往外排 | illegal-building
+            8栋快递柜后面， / 下水井堵了， / 脏水流了一路 | road-drainage
             东门路灯底下， / 有人摆摊卖烧烤， / 垃圾扔一地 | illegal-building
             12栋1单元门禁对面， / 有人开了麻将馆天天吵到半夜， / 烟头扔一地 | noise
             """)

@@ -79,7 +79,7 @@ class DangerInStoriesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"万一再着火怎么办/是", "现在又着火了", "不是/现在又着火了"})
+    @ValueSource(strings = {"万一再着火怎么办/是", "通道上还堆着好多纸箱子/万一再着火怎么办/是", "现在又着火了", "不是/现在又着火了"})
     void aLateYesOrAClearEmergencyRaisesTheAlarm(String pieces) {
         says(REPORT, DOUBTFUL);
 
@@ -110,6 +110,16 @@ class DangerInStoriesTest {
         says(REPORT, DOUBTFUL);
 
         assertThat(talk.say("我也不太确定").reply()).contains("119");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"就在1栋南边", "3号楼2单元"})
+    void aPlaceBesideTheOpenQuestionMovesTheTicket(String place) {
+        says(REPORT, DOUBTFUL);
+
+        talk.say(place);
+
+        assertThat(talk.done).hasAtLeastOneElementOfType(DialogAction.LocateTicket.class);
     }
 
     @Test

@@ -87,6 +87,7 @@ public class CommandExecutor {
                                 ? Mono.just(ConfirmationQuestions.afterPhoto(kept, plan.situation(), result, context))
                                 : withinLimit(result, chosen.decision(), plan.situation(), context))
                         .map(result -> withDangerAsked(result, plan, context))
+                        .map(result -> withDangerOpen(result, chosen.decision(), plan))
                         .map(result -> withAdvice(result, chosen.decision(), plan, context))
                         .map(result -> subjects.applyTo(result, chosen))
                         .map(result -> RepeatedQuestions.reword(
@@ -177,6 +178,18 @@ public class CommandExecutor {
                 ? result.withState(
                         result.after().askedAbout(context.read(plan.text(), "").hazards(), clock.instant()))
                 : result;
+    }
+
+    /** A story gets the question about danger once, so a harmless piece must not end it: a late yes still counts. */
+    private static TurnResult withDangerOpen(TurnResult result, Decision decision, Plan plan) {
+        return plan.situation()
+                .confirmation(Confirmation.Kind.DANGER)
+                .filter(open -> decision.onlyAdds()
+                        && !open.isAboutCrisis(plan.situation().texts()))
+                .filter(_ -> result.after().confirmation() == null
+                        && result.after().dialogState().top() == null)
+                .map(open -> result.withState(result.after().withConfirmation(open)))
+                .orElse(result);
     }
 
     private static TurnResult withAdvice(TurnResult result, Decision decision, Plan plan, MessageContext context) {

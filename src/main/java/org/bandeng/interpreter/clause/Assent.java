@@ -1,6 +1,7 @@
 package org.bandeng.interpreter.clause;
 
 import java.util.stream.Stream;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.YesNo;
 
 /** Reads whether words agree to what was asked. */
@@ -9,6 +10,11 @@ public record Assent(Clause said) {
     /** Returns whether the words are only a yes or a no. */
     public boolean isBareAnswer() {
         return YesNo.of(said.text()).isAnswer();
+    }
+
+    /** Returns whether the writer cannot tell: 我也不太确定. */
+    public boolean isUnsure() {
+        return AnswerPatterns.isUnsure(said.text());
     }
 
     /** Returns whether the words call something off: 棉衣我不捐了. */

@@ -4,12 +4,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.Confirmation.Kind;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Thresholds;
+import org.bandeng.interpreter.clause.Assent;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Verdict;
 import org.bandeng.interpreter.command.Command;
@@ -91,12 +91,12 @@ record ConfirmationRules(Turn turn, Situation situation, Clause said, Decision d
         return command instanceof GeneralCommand.RequestPerson ? 4 : command instanceof DialogCommand ? 1 : 2;
     }
 
-    /** The next piece of a story is no unclear answer to the question about danger. */
+    /** The next piece of a story, or its place, is no unclear answer to the question about danger. */
     private boolean goesOn(Confirmation asked) {
         return asked.kind() == Kind.DANGER
                 && !asked.isAboutCrisis(situation.texts())
-                && said.length() > LONGEST_UNCLEAR_ANSWER
-                && !AnswerPatterns.isUnsure(said.text())
+                && (said.length() > LONGEST_UNCLEAR_ANSWER || said.hasAddress())
+                && !new Assent(said).isUnsure()
                 && turn.readings().probabilityOf(Verb.NO_DANGER) < Thresholds.SURE;
     }
 

@@ -46,6 +46,16 @@ record PlaceRule(Turn turn, Situation situation, Clause said, Decision decision)
     }
 
     Decision apply() {
+        if (decision instanceof Decision.Confirm open
+                && open.asks(Kind.DANGER)
+                && open.again()
+                && !open.commands().isEmpty()) {
+            // The question about danger stays open through a story, whose receipt has also asked for the place.
+            Decision moved = turn.withDecision(new Decision.Execute(open.commands()))
+                    .as(PlaceRule::new)
+                    .apply();
+            return moved instanceof Decision.Execute ? decision.withCommands(moved.commands()) : decision;
+        }
         if (!mayApply(turn) || situation.hasDraft()) {
             return decision;
         }

@@ -90,11 +90,21 @@ class JoinOfferIT extends TownStories {
     void aReportThatSheKeptApartStaysApart() {
         neighbour.reports(LAMP);
         auntLi.reports("3号楼2单元楼道灯不亮");
+        clock.goOn(Duration.ofMinutes(1));
         auntLi.reports("另外5号楼1单元门口垃圾没人收");
 
         auntLi.says("一起关注");
 
         assertThat(openTickets()).isEqualTo(3);
+    }
+
+    @Test
+    void theOfferHoldsBesideASecondReport() {
+        TicketNumber first = neighbour.reports("小区停水了");
+        assertThat(auntLi.says("整个小区都停水了，另外5号楼1单元楼道灯坏了")).contains("一起关注");
+
+        assertThat(auntLi.taps("0", "一起关注")).contains("并进了编号 " + first);
+        assertThat(openTickets()).isEqualTo(2);
     }
 
     @Test

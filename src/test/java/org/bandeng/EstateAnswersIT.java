@@ -342,6 +342,13 @@ class EstateAnswersIT extends CompanyStories {
         resident.reports("我要投诉物业经理私吞电梯广告费");
 
         assertThat(resident.says("人工")).contains("石油社区的电话：0953-2222222").doesNotContain("2111111");
+
+        resident.says("机器人");
+        resident.says("撤回");
+        resident.says("是");
+        clock.goOn(Duration.ofDays(2));
+        assertThat(program.rows("select 1 from ticket where open")).isEmpty();
+        assertThat(resident.says("人工")).contains("2222222").doesNotContain("2111111");
     }
 
     private static String asks(String question) {

@@ -56,9 +56,8 @@ public class OfficeTelephones {
     private static boolean asksForPerson(@Nullable Decision decision, Plan plan) {
         return decision != null
                 && (decision.has(GeneralCommand.RequestPerson.class)
-                        || decision.each(DialogCommand.Start.class)
-                                .anyMatch(start ->
-                                        plan.situation().isScript(start.script(), each -> each.isForEvent("person"))));
+                        || decision.each(DialogCommand.Start.class).anyMatch(start -> plan.situation()
+                                .isScript(start.script(), each -> each.isForEvent("person"))));
     }
 
     private Mono<OfficeContact> contact(TurnResult result, Plan plan, MessageContext context) {
@@ -97,10 +96,14 @@ public class OfficeTelephones {
                 .or(() -> talkedAbout.map(KnownTicket::number));
     }
 
-    /** A complaint about the company may have no ticket yet. */
+    /** A complaint about the company may have no ticket yet, or one that has ended. */
     private static boolean complains(Plan plan, MessageContext context) {
         String words = context.reader().mask(plan.text());
         return MatterKind.of(words, context.reader().understanding().analyses()) == MatterKind.ACCUSATION
+                || (plan.situation().reported().stream().noneMatch(KnownTicket::isOpen)
+                        && plan.situation().reported().stream()
+                                .limit(1)
+                                .anyMatch(last -> COMPLAINT.equals(last.script())))
                 || context.dialogState().stack().stream()
                         .map(DialogFrame::dialog)
                         .anyMatch(COMPLAINT::equals);

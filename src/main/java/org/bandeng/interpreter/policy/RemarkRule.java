@@ -1,6 +1,5 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.interpreter.command.Verb;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +19,7 @@ import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.Label;
+import org.bandeng.interpreter.command.Verb;
 
 /**
  * Keeps the words that answer a survey as its remark. They tell of repairs and faults, so a model easily reads them as a report. If they

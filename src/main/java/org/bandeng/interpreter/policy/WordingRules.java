@@ -1,10 +1,10 @@
 package org.bandeng.interpreter.policy;
 
-import org.bandeng.dialog.slot.PlaceWords;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.Script;
+import org.bandeng.dialog.slot.PlaceWords;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Situation;
@@ -202,7 +202,9 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
     /** The greeting's examples know introductions. The interpreter takes a street for an address, and 桂花园 for a report. */
     private boolean isIntroduction(@Nullable Command command) {
         return command != null
-                && (command.is(GeneralCommand.Unclear.class, GeneralCommand.PassOn.class) || turn.startsReport(command) || givesNoHome(command))
+                && (command.is(GeneralCommand.Unclear.class, GeneralCommand.PassOn.class)
+                        || turn.startsReport(command)
+                        || givesNoHome(command))
                 && mayOpen()
                 && !turn.isExact()
                 && !turn.message().mayTellOfHarm()
@@ -211,7 +213,9 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
     }
 
     private static boolean isGreeting(Clause words) {
-        return words.category().filter(script -> script.name().equals("greeting")).isPresent();
+        return words.category()
+                .filter(script -> script.name().equals("greeting"))
+                .isPresent();
     }
 
     /** A street and an estate's name only introduce the writer. Among several estates, the name of one is worth keeping. */
@@ -220,7 +224,8 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                 && !turn.isAsked()
                 && !PlaceWords.fitAnyBuilding(said.text())
                 && (home.words().place().places().isEmpty()
-                        || (home.words().place().wide() && !turn.message().reader().directory().hasSeveralEstates()));
+                        || (home.words().place().wide()
+                                && !turn.message().reader().directory().hasSeveralEstates()));
     }
 
     /** Whoever says who they are often says where they live, so the model wavers between the two. */

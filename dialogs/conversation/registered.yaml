@@ -4,10 +4,8 @@ title: 登记好了
 purpose: 告诉居民编号、记的是哪里的什么事、谁负责、最晚什么时候。
 owner: 社区服务中心
 steps:
-  - set: thing
-    to: 'ticket.subject == "" ? ticket.title : ticket.subject'
   - set: about
-    to: 'ticket.place == "" ? thing : thing + "，" + ticket.place'
+    to: 'ticket.place == "" ? ticket.subject : ticket.subject + "，" + ticket.place'
 
   - when: ticket.today
     then:
@@ -34,18 +32,9 @@ steps:
       - say: 登记好了，编号 {ticket.number}（{about}）。{ticket.office}最晚{ticket.due}接单。
       - say: 有进展我告诉您。
         as: promise
-      # 看得见的才提照片。不提的：多半看不见的几类事，和看不见的几样东西。
-      - set: unseen
-        to: >-
-          (ticket.subject == ""
-          ? ticket.category in ["noise", "pets", "neighbour-dispute", "property-mgmt", "other", "water-power-gas-heating", "elevator", "security-fire"]
-          : ticket.subject in ["停水或水小", "停电或跳闸", "燃气", "暖气", "热水器", "插座", "油烟", "异味", "门禁", "对讲机", "门铃", "空调", "冰箱",
-          "电梯停运", "电梯异响", "电梯抖动", "电梯通风", "电梯刷卡", "电梯紧急呼叫", "充电费", "停车费"])
-          ? "yes" : ""
-      - when: unseen == ""
-        then:
-          - say: 有照片直接发来就行。
-            as: hint
+      # 拍不出来的事不说这一句，见 notices-matters.yaml 的 unseen-words。
+      - say: 有照片直接发来就行。
+        as: hint
 
   # 只是顺口一问，不等回答：居民发来号码就记下，说别的也照常办。
   - when: ticket.needs_phone

@@ -19,6 +19,8 @@ category-replaced: 改按“{title}”办，最晚{due}接单。
 other-matter-words: 另一件事/是另一件事/这是另一件事/另外一件事/是别的事/我说的是另一件事/单独登记
 # 整句只有这几个字，就把刚登记的事并进邻居那一单。
 join-words: 一起关注
+# 拍不出来的事，回执里不提照片。写东西的叫法（脚本 subjects 每行的第一个词）；认不出是哪样东西时，看脚本的名字在不在这里。
+unseen-words: noise/pets/neighbour-dispute/property-mgmt/other/water-power-gas-heating/elevator/security-fire/停水或水小/停电或跳闸/燃气/暖气/热水器/插座/油烟/异味/门禁/对讲机/门铃/空调/冰箱/电梯停运/电梯异响/电梯抖动/电梯通风/电梯刷卡/电梯紧急呼叫/充电费/停车费
 # 一句短话里带着它，说的就是又一件事：电梯也坏了。
 also-words: 也/还/亦
 # 两张单其实是一件事。

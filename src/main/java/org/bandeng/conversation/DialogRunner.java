@@ -166,6 +166,7 @@ public class DialogRunner {
                 shown = outcome.offered().stream().map(Candidate::value).toList();
             }
             Map<String, String> values = new HashMap<>(outcome.values());
+            ReportedThing thing = ReportedThing.takeFrom(values);
             if (action instanceof DialogAction.OpenTicket open) {
                 useNightPhoneAt(open, values);
                 joinOffer.take().filter(_ -> !open.urgent()).ifPresent(replies::add);
@@ -182,7 +183,8 @@ public class DialogRunner {
             int said = replies.size();
             EngineResult result = turn(new Input.Outcome(values, outcome.offered()));
             List<ReplyPart> since = replies.subList(said, replies.size());
-            since.removeIf(part -> hasPicture && part.is(ReplyPart.Kind.HINT));
+            since.removeIf(part -> (hasPicture && part.is(ReplyPart.Kind.HINT))
+                    || thing.isUnseenBy(part, context.release().notices()));
             if (unchanged != null && since.removeIf(part -> part.is(ReplyPart.Kind.RECEIPT))) {
                 since.add(0, context.part(ReplyPart.Kind.RECEIPT, unchanged, values));
             }

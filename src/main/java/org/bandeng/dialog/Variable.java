@@ -47,7 +47,7 @@ public record Variable(String name, ValueType type, String from, int longest, Li
         register("ticket", "ticket.spoken_office", ValueType.TEXT, 30, "居民怎么叫这个单位，例如 物业；话里的 ticket.office 也这么说");
         register("ticket", "ticket.title", ValueType.TEXT, 20, "是什么事");
         register("ticket", "ticket.category", ValueType.TEXT, 41, "类别，是脚本的名字，例如 lighting");
-        register("ticket", "ticket.subject", ValueType.TEXT, 20, "居民说的是哪样东西，按脚本的 subjects 叫，例如 马桶；认不出是空的");
+        register("ticket", "ticket.subject", ValueType.TEXT, 20, "居民说的是哪样东西，按脚本的 subjects 叫，例如 马桶；认不出就是 ticket.title");
         register("ticket", "ticket.due", ValueType.TEXT, 20, "最晚什么时候要有下一步，例如 明天上午；办完了是空的");
         register("ticket", "ticket.done", ValueType.TEXT, 20, "最晚什么时候办好，例如 后天中午；办完了是空的");
         register("ticket", "ticket.place", ValueType.TEXT, 40, "在哪里，没说是空的");

@@ -118,7 +118,7 @@ record ReportParts(Turn turn, Situation situation, Clause said, Decision decisio
                         || (said.isChat() ? evidence.splitsOff(earlier) : evidence.hasCueOrPlace(earlier)));
     }
 
-    /** One ticket loses no words, while a needless second one sends somebody out for nothing. */
+    /** One ticket loses no words, while a needless second one sends somebody out for nothing. A letter mentions much in passing. */
     private boolean isSurelySeveral() {
         return turn.readings()
                         .where(reading -> reading.labels().stream()
@@ -126,7 +126,7 @@ record ReportParts(Turn turn, Situation situation, Clause said, Decision decisio
                                         .count()
                                 > 1)
                         .total()
-                >= Thresholds.TO_ACT;
+                >= (!said.isChat() && new Sentences(said).areSeveral() ? Thresholds.IN_STORY : Thresholds.TO_ACT);
     }
 
     private Input.Words with(Input.Words matter, Input.Words part) {

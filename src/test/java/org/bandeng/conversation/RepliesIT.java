@@ -98,6 +98,13 @@ class RepliesIT extends TownStories {
     }
 
     @Test
+    void anIntroductionsBuildingServesTheReport() {
+        assertThat(auntLi.says("我是8栋1单元的小王")).doesNotContain("没看明白", "编号");
+
+        assertThat(auntLi.says("楼道灯坏了")).contains("登记好了", "8号楼1单元");
+    }
+
+    @Test
     void englishGetsTheSame() {
         auntLi.says("The light in building 3, unit 2 is broken");
 

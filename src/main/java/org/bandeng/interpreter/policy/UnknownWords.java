@@ -144,7 +144,10 @@ record UnknownWords(Turn turn, Situation situation, Clause said, Decision decisi
     /** 我想反映个问题 and a bare address announce a report, and need no more than "go ahead". */
     private boolean isOpening() {
         return said.length() < FEWEST_LETTERS
-                || turn.readings().shareOf(label -> label.verb() == Verb.UNCLEAR && !label.isAside()) >= Thresholds.SURE
+                || turn.readings()
+                                .shareOf(label -> (label.verb() == Verb.UNCLEAR && !label.isAside())
+                                        || WordingRules.introduces(label))
+                        >= Thresholds.SURE
                 || turn.isSurelySmallTalk()
                 || BarePlace.isAllOf(said);
     }

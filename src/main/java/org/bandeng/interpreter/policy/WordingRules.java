@@ -163,7 +163,9 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
         }
         Command only = decision.only();
         if (isSalutation(only) || isIntroduction(only)) {
-            return Decision.of(new GeneralCommand.Inform("go-ahead"));
+            // A building serves the report that follows, so the bot asks for that and keeps the words.
+            return Decision.of(
+                    namesBuilding() ? turn.reports().unclear(said.words()) : new GeneralCommand.Inform("go-ahead"));
         }
         if (only == null || turn.subject() != null || !situation.asked().isEmpty()) {
             return decision;
@@ -188,6 +190,10 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                 && command instanceof GeneralCommand.Unclear
                 && turn.readings().shareOf(WordingRules::introduces)
                         >= (turn.message().mayTellOfHarm() ? Thresholds.SMALL_TALK : Thresholds.LIKELY);
+    }
+
+    private boolean namesBuilding() {
+        return said.place().isOne() && !said.place().wide() && PlaceWords.fitAnyBuilding(said.text());
     }
 
     private boolean mayOpen() {
@@ -229,7 +235,7 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
     }
 
     /** Whoever says who they are often says where they live, so the model wavers between the two. */
-    private static boolean introduces(Label label) {
+    static boolean introduces(Label label) {
         return label.isSalutation()
                 || (label.verb() == Verb.SET_HOME && label.kind().isEmpty());
     }

@@ -144,12 +144,16 @@ record UnknownWords(Turn turn, Situation situation, Clause said, Decision decisi
     /** 我想反映个问题 and a bare address announce a report, and need no more than "go ahead". */
     private boolean isOpening() {
         return said.length() < FEWEST_LETTERS
-                || turn.readings()
-                                .shareOf(label -> (label.verb() == Verb.UNCLEAR && !label.isAside())
-                                        || WordingRules.introduces(label))
-                        >= Thresholds.SURE
+                || turn.readings().shareOf(UnknownWords::opens) >= Thresholds.SURE
                 || turn.isSurelySmallTalk()
                 || BarePlace.isAllOf(said);
+    }
+
+    /** Whoever says who they are often says where they live, so the model wavers between an opening and an address. */
+    private static boolean opens(Label label) {
+        return label.verb() == Verb.UNCLEAR
+                ? !label.isAside()
+                : label.verb() == Verb.SET_HOME && label.kind().isEmpty();
     }
 
     private Decision with(Command first, Stream<Command> others) {

@@ -188,7 +188,7 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
     private boolean isSalutation(@Nullable Command command) {
         return mayOpen()
                 && command instanceof GeneralCommand.Unclear
-                && turn.readings().shareOf(WordingRules::introduces)
+                && turn.readings().shareOf(Label::isSalutation)
                         >= (turn.message().mayTellOfHarm() ? Thresholds.SMALL_TALK : Thresholds.LIKELY);
     }
 
@@ -232,12 +232,6 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                 && (home.words().place().places().isEmpty()
                         || (home.words().place().wide()
                                 && !turn.message().reader().directory().hasSeveralEstates()));
-    }
-
-    /** Whoever says who they are often says where they live, so the model wavers between the two. */
-    static boolean introduces(Label label) {
-        return label.isSalutation()
-                || (label.verb() == Verb.SET_HOME && label.kind().isEmpty());
     }
 
     /** A script whose subject they name asks what is wrong by itself. */

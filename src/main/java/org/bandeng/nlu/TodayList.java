@@ -20,6 +20,8 @@ public final class TodayList {
     /** What advice needs, because wrong advice is worse than none. */
     private static final double SURE = 0.6;
 
+    private static final double SHARES_EVIDENCE = 0.1;
+
     private final List<Row> rows;
     private final Season heatingSeason;
     private final TodayExamples examples;
@@ -108,7 +110,22 @@ public final class TodayList {
                 .filter(row -> holds(row, day))
                 .map(row -> new Match(row, likely.getOrDefault(row.id(), 0.0)))
                 .filter(match -> match.probability() >= (analyses.isEnglish() ? English.TO_RAISE : TO_RAISE))
-                .max(Comparator.comparingDouble(Match::probability));
+                .max(Comparator.comparingDouble(Match::probability))
+                .map(best -> withAccident(best, likely));
+    }
+
+    /** An accident is told with its cause, such as an open manhole, so two rows share the evidence. */
+    private Match withAccident(Match best, Map<String, Double> likely) {
+        double second = rows.stream()
+                .filter(row -> !row.equals(best.row()) && (isAccident(row) || isAccident(best.row())))
+                .mapToDouble(row -> likely.getOrDefault(row.id(), 0.0))
+                .max()
+                .orElse(0);
+        return second < SHARES_EVIDENCE ? best : new Match(best.row(), Math.min(1, best.probability() + second));
+    }
+
+    private static boolean isAccident(Row row) {
+        return row.id().equals("accident");
     }
 
     static Map<String, List<String>> englishExamples() {

@@ -118,7 +118,15 @@ record TodayRule(Turn turn, Situation situation, Clause said, Decision decision)
                                         : counts(each, match, words.script()))
                                 .stream())
                         .findFirst())
-                .orElseGet(report::today);
+                .orElseGet(() -> report.today().or(() -> surelyListed(sentences)));
+    }
+
+    /** A long text may open with a question, and so have no main problem to weigh its sentences against. */
+    private static Optional<Match> surelyListed(Sentences sentences) {
+        return sentences.all().stream()
+                .limit(sentences.text().isChat() ? 0 : MAX_SENTENCES)
+                .flatMap(each -> each.today().filter(Match::isSure).stream())
+                .findFirst();
     }
 
     /**

@@ -33,6 +33,7 @@ class RegisterFirstIT {
             幸福里6栋有人把承重墙敲了/幸福里的房子本来就不结实 | illegal-building | 幸福里6号楼
             幸福里6栋有人把承重墙敲了/2 | illegal-building | 幸福里6号楼2单元
             电梯老出毛病，不止一栋这样 | elevator | 幸福里
+            6栋2单元门禁旁边，有人把一个车库改成了出租房，做饭油烟直接往外排 | illegal-building | 幸福里6号楼2单元
             我是6-1-302的业主/我的地下车位一直渗水 | water-power-gas-heating | 幸福里地下车库
             11栋1单元防火门关不上，一直敞着/闭门器也掉了 | security-fire | 幸福里11号楼1单元
             旧沙发怎么扔/搬不动 帮我约个师傅吧/7号楼3单元 | sanitation | 幸福里7号楼3单元

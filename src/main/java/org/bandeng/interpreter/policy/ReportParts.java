@@ -99,13 +99,18 @@ record ReportParts(Turn turn, Situation situation, Clause said, Decision decisio
         if (matters.isEmpty()) {
             matters.add(leading.remove(leading.size() - 1));
         }
-        leading.forEach(part -> matters.set(0, with(matters.get(0), part)));
+        leading.forEach(part -> matters.set(0, with(atLandmark(matters.get(0), part), part)));
         return matters;
     }
 
     /** The model takes 门禁旁边 for a report about the door, although it only says where. */
     private boolean hasOwnProblem(Clause part) {
         return part.mayBeReport() && (said.announcesMatter() || !BarePlace.isLandmark(part));
+    }
+
+    /** The address before a landmark is where to go, although the problem may name a spot too, such as a garage. */
+    private Input.Words atLandmark(Input.Words matter, Input.Words part) {
+        return BarePlace.isLandmark(said.read(part)) && part.place().named() ? matter.at(part.place()) : matter;
     }
 
     private boolean leaves(Input.Words part, Input.Words before) {

@@ -42,7 +42,11 @@ class JoinOfferIT extends TownStories {
     }
 
     @ParameterizedTest
-    @CsvSource({LAMP + "," + LETTER, "小区停水了,整个小区都停水了"})
+    @CsvSource({
+        LAMP + "," + LETTER,
+        "小区停水了,整个小区都停水了",
+        "11栋2单元电梯按钮坏了,你好，我是11栋2单元的住户，我们单元的电梯按钮从前天开始就坏了，家里老人腿脚不方便，每天买菜都得爬楼梯，希望尽快安排人来修"
+    })
     void aLongReportOrOneForTheEstateIsRegisteredAtOnce(String earlier, String report) {
         neighbour.reports(earlier);
 

@@ -99,13 +99,12 @@ public class TicketFormatter {
     private String statusWithDeadline(Ticket ticket, String office, NotificationTexts texts) {
         Map<String, String> values = notificationVariables(ticket);
         values.put("ticket.office", office);
-        String until =
-                switch (ticket.status()) {
-                    case OPENED, DISPATCHED -> "until-accepted";
-                    case ACCEPTED, IN_PROGRESS -> "until-resolved";
-                    case WAITING -> "until-continued";
-                    case RESOLVED, CLOSED, WITHDRAWN, MERGED -> "";
-                };
+        String until = switch (ticket.status()) {
+            case OPENED, DISPATCHED -> "until-accepted";
+            case ACCEPTED, IN_PROGRESS -> "until-resolved";
+            case WAITING -> "until-continued";
+            case RESOLVED, CLOSED, WITHDRAWN, MERGED -> "";
+        };
         return until.isEmpty()
                 ? status(ticket, texts)
                 : status(ticket, texts) + texts.render(until, with(values, "next", next(ticket, texts)));

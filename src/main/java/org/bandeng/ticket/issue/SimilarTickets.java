@@ -8,13 +8,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Clauses;
 import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceId;
 import org.bandeng.community.ResidentId;
 import org.bandeng.data.Read;
 import org.bandeng.data.Sql;
+import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.HomeRepair;
 import org.bandeng.dialog.Subjects;
 import org.bandeng.nlu.TextAnalyses;
@@ -48,6 +51,8 @@ public class SimilarTickets {
 
     /** Texts with fewer characters are too short to compare. */
     private static final int MIN_TEXT_LENGTH = 4;
+
+    private static final int LONGEST_WHOLE = 40;
 
     private static final Pattern INDOORS =
             Pattern.compile("我家(?![门楼这那])|家里|屋里|马桶|厨房|卫生间|卧室|客厅|单元[0-9]{3,4}+(?!室?(?:门|的?楼道))");
@@ -83,18 +88,19 @@ public class SimilarTickets {
     /**
      * Finds the most similar open ticket of another resident.
      *
-     * @param words the resident's first choice, followed by the report
+     * @param report the resident's first choice, followed by the report
      */
     public Mono<Ticket> find(
             ResidentId resident,
             String category,
             Place place,
             PlaceDirectory directory,
-            String words,
+            String report,
             TextAnalyses analyses) {
         if (HomeRepair.is(category)) {
             return Mono.empty();
         }
+        String words = upToItsFault(report);
         boolean spreads = comparison.affectsCompound(category, words);
         Set<String> subjects = comparison.subjects(category, words);
         List<Long> places = List.copyOf(NearbyPlaces.of(place, directory, spreads));
@@ -110,7 +116,7 @@ public class SimilarTickets {
                         || !areDifferentFlats(
                                 analyses.gloss(words),
                                 analyses.gloss(open.words().words())))
-                .filter(open -> !isInOneFlat(words)
+                .filter(open -> !isInOneFlat(report)
                         && !isInOneFlat(
                                 open.words().words() + " " + open.words().summary()))
                 .filter(open -> !Subjects.differ(
@@ -131,6 +137,16 @@ public class SimilarTickets {
                 .filter(PersonalAlarms::maySuggest)
                 // The offer would tell a neighbour, perhaps the one concerned, that somebody has complained.
                 .filter(ticket -> !Confidentiality.of(dialogs.scripts()).covers(ticket));
+    }
+
+    /** A long report goes on to tell who suffers at home, which neither puts the fault into a flat nor helps to compare it. */
+    private static String upToItsFault(String report) {
+        List<String> clauses = Clauses.of(report);
+        return IntStream.range(0, report.length() > LONGEST_WHOLE ? clauses.size() : 0)
+                .filter(at -> AnswerPatterns.describesProblem(clauses.get(at)))
+                .mapToObj(at -> String.join("，", clauses.subList(0, at + 1)))
+                .findFirst()
+                .orElse(report);
     }
 
     /** The offer shows a ticket without a subject only by its category. Whoever reports a swing would take that for the swing. */

@@ -56,8 +56,9 @@ public class OfficeTelephones {
     private static boolean asksForPerson(@Nullable Decision decision, Plan plan) {
         return decision != null
                 && (decision.has(GeneralCommand.RequestPerson.class)
-                        || decision.each(DialogCommand.Start.class).anyMatch(start -> plan.situation()
-                                .isScript(start.script(), each -> each.isForEvent("person"))));
+                        || decision.each(DialogCommand.Start.class)
+                                .anyMatch(start ->
+                                        plan.situation().isScript(start.script(), each -> each.isForEvent("person"))));
     }
 
     private Mono<OfficeContact> contact(TurnResult result, Plan plan, MessageContext context) {

@@ -46,12 +46,9 @@ record PlaceRule(Turn turn, Situation situation, Clause said, Decision decision)
     }
 
     Decision apply() {
-        if (decision instanceof Decision.Confirm open
-                && open.asks(Kind.DANGER)
-                && open.again()
-                && !open.commands().isEmpty()) {
+        if (leavesDangerOpen()) {
             // The question about danger stays open through a story, whose receipt has also asked for the place.
-            Decision moved = turn.withDecision(new Decision.Execute(open.commands()))
+            Decision moved = turn.withDecision(new Decision.Execute(decision.commands()))
                     .as(PlaceRule::new)
                     .apply();
             return moved instanceof Decision.Execute ? decision.withCommands(moved.commands()) : decision;
@@ -75,6 +72,13 @@ record PlaceRule(Turn turn, Situation situation, Clause said, Decision decision)
             return askInsteadOfMoving();
         }
         return namesNewProblem(moves.get(0)) ? decision : isCertain(moves.get(0)) ? move(moves) : ask(moves.get(0));
+    }
+
+    private boolean leavesDangerOpen() {
+        return decision instanceof Decision.Confirm open
+                && open.asks(Kind.DANGER)
+                && open.again()
+                && !open.commands().isEmpty();
     }
 
     /** Returns the change of the ticket that the words fit best, and of those that were reported with it at the same place. */

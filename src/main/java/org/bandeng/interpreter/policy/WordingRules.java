@@ -162,10 +162,8 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
             return decision;
         }
         Command only = decision.only();
-        if (isSalutation(only) || isIntroduction(only)) {
-            // A building serves the report that follows, so the bot asks for that and keeps the words.
-            return Decision.of(
-                    namesBuilding() ? turn.reports().unclear(said.words()) : new GeneralCommand.Inform("go-ahead"));
+        if (onlyOpens(only)) {
+            return Decision.of(goAhead());
         }
         if (only == null || turn.subject() != null || !situation.asked().isEmpty()) {
             return decision;
@@ -192,8 +190,14 @@ record WordingRules(Turn turn, Situation situation, Clause said, Decision decisi
                         >= (turn.message().mayTellOfHarm() ? Thresholds.SMALL_TALK : Thresholds.LIKELY);
     }
 
-    private boolean namesBuilding() {
-        return said.place().isOne() && !said.place().wide() && PlaceWords.fitAnyBuilding(said.text());
+    private boolean onlyOpens(@Nullable Command command) {
+        return isSalutation(command) || isIntroduction(command);
+    }
+
+    /** A building serves the report that follows, so the bot then asks for that and keeps the words. */
+    private Command goAhead() {
+        boolean namesBuilding = said.place().isOne() && !said.place().wide() && PlaceWords.fitAnyBuilding(said.text());
+        return namesBuilding ? turn.reports().unclear(said.words()) : new GeneralCommand.Inform("go-ahead");
     }
 
     private boolean mayOpen() {

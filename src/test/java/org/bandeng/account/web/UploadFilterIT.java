@@ -14,6 +14,7 @@ import org.bandeng.support.TestProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unauthorized and oversized uploads are refused before they are read. */
 @Tag(Tags.SLOW)
@@ -49,6 +50,27 @@ class UploadFilterIT {
                 // The lines end only when the server closes the connection.
                 assertThat(answer.lines()).anyMatch("connection: close"::equalsIgnoreCase);
             }
+        }
+    }
+
+    /** The body is larger than the buffers of both sockets, so it cannot be written to a connection that was reset. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/wechat", "/r/report"})
+    void aClientThatIsStillSendingReadsTheRefusal(String path) throws IOException {
+        byte[] body = new byte[24_000_000];
+        try (Socket socket = new Socket("localhost", program.port())) {
+            socket.setSoTimeout((int) Patience.LIMIT.toMillis());
+            socket.getOutputStream().write("""
+                            POST %s HTTP/1.1\r
+                            Host: localhost\r
+                            Content-Type: multipart/form-data; boundary=x\r
+                            Content-Length: %d\r
+                            \r
+                            """.formatted(path, body.length).getBytes(StandardCharsets.US_ASCII));
+            socket.getOutputStream().write(body);
+
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .startsWith("HTTP/1.1 413");
         }
     }
 }

@@ -16,4 +16,10 @@ class WaitingDaysTest {
     void readsTheDays(String words, Integer days) {
         assertThat(WaitingDays.in(words, MONDAY)).isEqualTo(Optional.ofNullable(days));
     }
+
+    @ParameterizedTest
+    @CsvSource({"两三天吧, true", "得一个礼拜, true", "最快两天, true", "轮休两天, false", "还得再请三天, false", "这几天不来上班了, false"})
+    void knowsABareLengthOfTime(String words, boolean bare) {
+        assertThat(WaitingDays.isBare(words)).isEqualTo(bare);
+    }
 }

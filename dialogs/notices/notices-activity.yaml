@@ -13,6 +13,10 @@ activity-slots: |-
   {summary}
   {options}
   想要哪一项，回个数字或者直接说。
+# 还没报名的居民说了别的话：转给组织的人，再把项目列一遍。
+activity-noted-slots: |-
+  您的话记在“{title}”下面了，工作人员看得到。还没有给您报名，想报的话请回个数字：
+  {options}
 activity-signed-up: |-
   报上了：{title} {text}
   {time}，{place}。去不了就跟我说一声。

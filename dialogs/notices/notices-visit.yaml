@@ -67,6 +67,15 @@ visit-remark-noted: |-
   {next}
   核实了是住院或者去别处住，回复“暂停看望”。
   微信发不到{staff.name}那里，请您现在就给{staff.name}打电话！
+# 去的人说人挺好，还说了别的。不替人下结论，请去的人确认一句；原话同时发给一起负责的同事（visit-told）。
+visit-confirm: |-
+  辛苦您了，再确认一句：见到了{name}、人也没事，请回复 1，这次看望就结束。
+  要是拿不准，请回复“不放心”。
+  {count} 分钟内没有回音，我请一起负责的同事打电话问问。
+visit-told: |-
+  看望{name}的同事说：{summary}
+  听着人没事，我正在请这位同事确认。您觉得不对，就打电话问一声。
+  电话：{phone}
 visit-fault: "{name}家要修的，我另外登记。"
 visit-fault-told: |-
   看望{name}的同事说：{summary}

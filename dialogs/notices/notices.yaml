@@ -12,6 +12,7 @@ deadline-changed: 编号 {ticket.number}（{ticket.title}）的时限改了，�
 waiting-resident: 编号 {ticket.number}（{ticket.title}）在等您：{note}。您回一句，我们马上接着办。
 waiting-parts: 编号 {ticket.number}（{ticket.title}）在等配件：{note}。最晚{due}接着办。
 waiting-office: 编号 {ticket.number}（{ticket.title}）在等别的单位：{note}。最晚{due}接着办。
+waiting-contractor: 编号 {ticket.number}（{ticket.title}）在等外面的师傅来：{note}。最晚{due}接着办。
 # 社区把对物业的意见转交出去时，告诉居民的话。{name} 是物业公司。
 complaint-handed-over: 已经请{name}处理，没有告诉他们是谁反映的。有了结果，我们答复您。
 escalated: 编号 {ticket.number}（{ticket.title}）没有按时办，已上报{ticket.office}，最晚{due}接单。让您久等了。
@@ -157,6 +158,8 @@ label-waiting-parts: 在等配件：
 detail-waiting-parts: "{note}"
 label-waiting-office: 在等别的单位：
 detail-waiting-office: "{note}"
+label-waiting-contractor: 在等外面的师傅：
+detail-waiting-contractor: "{note}"
 label-escalated: 超时了，已上报：
 label-still-unaccepted: 还没人接，在催：
 label-still-unresolved: 还没办好，在催：

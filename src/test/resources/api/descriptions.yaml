@@ -105,6 +105,12 @@ fields:
   ratedResolutions: The same ratings, each with the person that it counts for.
   gist: A few words that say what is wrong, written by staff or else picked from the description. May be empty.
   discarded: Whether staff found that it is no request. Its status is then withdrawn, as after a withdrawal.
+  quote: The latest quote. Null if there is none, or if the account gets no words of the ticket.
+  payment: What the reporter has paid. Null if nothing is recorded, or if the account gets no words of the ticket.
+  Quote.amount: In yuan, with at most two decimals.
+  Quote.subject: What the amount is for. Masked for a viewer.
+  Quote.status: open, accepted, declined, or unanswered if the ticket ended or changed hands first. Only accepted is consent.
+  Payment.amount: The total in yuan, with at most two decimals; 0 if nothing was paid.
   score: From 1 to 5.
   resolver: The assignee when the ticket was resolved. After a reopening it may differ from the present one.
   nextCursor: Null on the last page. A page before it may be short or empty.

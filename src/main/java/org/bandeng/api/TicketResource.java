@@ -1,10 +1,13 @@
 package org.bandeng.api;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import lombok.With;
+import org.bandeng.chinese.Amount;
 import org.bandeng.community.StaffId;
+import org.bandeng.ticket.price.Price;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +45,32 @@ public record TicketResource(
         List<Integer> ratings,
         List<Rating> ratedResolutions,
         String gist,
-        boolean discarded) {
+        boolean discarded,
+        @Nullable Quote quote,
+        @Nullable Payment payment) {
+
+    /** The latest price that the reporter was asked, in yuan. */
+    public record Quote(BigDecimal amount, String subject, String status) {
+
+        static @Nullable Quote of(Price price) {
+            var quote = price.quote();
+            return quote == null
+                    ? null
+                    : new Quote(
+                            quote.amount().yuan(),
+                            quote.subject(),
+                            quote.status().code());
+        }
+    }
+
+    /** The total that the reporter has paid, in yuan. */
+    public record Payment(BigDecimal amount) {
+
+        static @Nullable Payment of(Price price) {
+            Amount paid = price.paid();
+            return paid == null ? null : new Payment(paid.yuan());
+        }
+    }
 
     /** A rating with the person whose resolution it is about. */
     public record Rating(int score, @Nullable Person resolver) {}

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
@@ -15,6 +16,8 @@ import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketGists;
 import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.price.Price;
+import org.bandeng.ticket.price.PriceRepository;
 import org.bandeng.ticket.survey.Ratings;
 import org.bandeng.ticket.survey.SurveyService;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +35,17 @@ public class TicketResourceMapper {
     private final ExternalNumberRepository externalNumbers;
     private final SurveyService surveys;
     private final TicketGists gists;
+    private final PriceRepository prices;
     private final PublishedDialogs dialogs;
 
-    /** Converts what the mask leaves of a ticket. */
-    public Mono<TicketResource> map(Ticket ticket, UnaryOperator<Ticket> mask) {
-        return map(List.of(ticket), mask).single();
+    /** Converts what the masks leave of a ticket and of its price. */
+    public Mono<TicketResource> map(
+            Ticket ticket, UnaryOperator<Ticket> mask, BiFunction<Ticket, Price, Price> priceMask) {
+        return map(List.of(ticket), mask, priceMask).single();
     }
 
-    public Flux<TicketResource> map(List<Ticket> page, UnaryOperator<Ticket> mask) {
+    public Flux<TicketResource> map(
+            List<Ticket> page, UnaryOperator<Ticket> mask, BiFunction<Ticket, Price, Price> priceMask) {
         Confidentiality confidentiality = Confidentiality.of(dialogs.scripts());
         List<TicketId> ids = page.stream().map(Ticket::id).toList();
         return staff.names()
@@ -47,16 +53,22 @@ public class TicketResourceMapper {
                         .of(ids)
                         .flatMapMany(numbers -> surveys.ratingsOf(page)
                                 .flatMapMany(ratings -> tickets.discardedAmong(page)
-                                        .flatMapMany(discarded -> Flux.fromIterable(page)
-                                                .concatMap(ticket -> mergedInto(ticket)
-                                                        .map(target -> resource(
-                                                                mask.apply(ticket),
-                                                                confidentiality.covers(ticket),
-                                                                names,
-                                                                numbers.getOrDefault(ticket.id(), List.of()),
-                                                                target.orElse(null),
-                                                                ratings.get(ticket.id()),
-                                                                discarded.contains(ticket.id()))))))));
+                                        .flatMapMany(discarded -> prices.of(ids)
+                                                .flatMapMany(priced -> Flux.fromIterable(page)
+                                                        .concatMap(ticket -> mergedInto(ticket)
+                                                                .map(target -> resource(
+                                                                        mask.apply(ticket),
+                                                                        confidentiality.covers(ticket),
+                                                                        names,
+                                                                        numbers.getOrDefault(ticket.id(), List.of()),
+                                                                        target.orElse(null),
+                                                                        ratings.get(ticket.id()),
+                                                                        discarded.contains(ticket.id()),
+                                                                        priceMask.apply(
+                                                                                ticket,
+                                                                                priced.getOrDefault(
+                                                                                        ticket.id(),
+                                                                                        Price.NONE))))))))));
     }
 
     private Mono<Optional<String>> mergedInto(Ticket ticket) {
@@ -73,7 +85,8 @@ public class TicketResourceMapper {
             Collection<ExternalNumber> numbers,
             @Nullable String mergedInto,
             @Nullable Ratings ratings,
-            boolean discarded) {
+            boolean discarded,
+            Price price) {
         return new TicketResource(
                 ticket.number().toString(),
                 ticket.version(),
@@ -108,6 +121,8 @@ public class TicketResourceMapper {
                                 each.score(), TicketResource.Person.of(each.resolver(), names)))
                         .toList(),
                 gists.of(ticket),
-                discarded);
+                discarded,
+                TicketResource.Quote.of(price),
+                TicketResource.Payment.of(price));
     }
 }

@@ -15,6 +15,7 @@
             "ticket",
             "ticket :: chat",
             "ticket :: notification",
+            "ticket :: price",
             "ticket :: routing",
             "ticket :: search",
             "ticket :: staff",

@@ -256,6 +256,11 @@ public record MessageContext(
         return before.isInEmergency(now);
     }
 
+    /** Returns whether a text names a hazard, a symptom, a child or an elder. */
+    public boolean mayTellOfHarm(String words) {
+        return read(words, "").mayTellOfHarm();
+    }
+
     /** Returns whether a text sounds like an emergency. */
     public boolean isEmergency(String words) {
         return !reader.understanding().detectEmergency(reader.mask(words), 0).isEmpty();

@@ -62,6 +62,10 @@ public class UntranscribedVoice {
 
     private Mono<TurnResult> askForText(MessageContext given) {
         MessageContext context = withoutMenu(given);
+        if (context.subjects().staff() && !context.isInDialog()) {
+            // The menu has a resident's problems, and would take a colleague's next words about their job.
+            return Mono.just(TurnResult.of(context.render("job-voice", Map.of()), context.before()));
+        }
         return dialogs.runTurn(
                 context, Input.Event.of("voice", Map.of("inside", String.valueOf(context.isInDialog()))));
     }

@@ -38,6 +38,7 @@ public final class NotificationTexts {
             "name",
             "number",
             "count",
+            "amount",
             "list");
 
     /** The notice with the scripts' lines, each as CHINESE => ENGLISH. Any other notice has its translation in its twin. */

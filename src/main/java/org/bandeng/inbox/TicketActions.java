@@ -59,6 +59,16 @@ public class TicketActions {
                 .as(transaction::transactional);
     }
 
+    /** Replaces a running hold with another. The resumption between them is private, so the resident hears only of the new end. */
+    public Mono<Ticket> extendHold(TicketNumber number, int version, TicketCommand hold) {
+        TicketCommand resume =
+                TicketCommand.of(TicketAction.RESUME, hold.actor(), "").inPrivate();
+        return ticketService
+                .change(number, version, resume)
+                .flatMap(running -> ticketService.change(number, running.version(), hold))
+                .as(transaction::transactional);
+    }
+
     /** Withdraws a ticket that is no request, without a word to its reporter. Fails like {@link #checkDiscardable}. */
     public Mono<Ticket> discard(Ticket ticket, int version, StaffId staff) {
         TicketCommand discard = TicketCommand.of(TicketAction.WITHDRAW, Actor.staff(staff), "")

@@ -34,6 +34,7 @@
             "ticket :: leave",
             "ticket :: notification",
             "ticket :: parking",
+            "ticket :: price",
             "ticket :: routing",
             "ticket :: search",
             "ticket :: staff",

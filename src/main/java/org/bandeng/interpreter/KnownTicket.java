@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param staffOnly whether it is an alarm that only staff can lower
  * @param today whether it is a matter for today already
  * @param withCompany whether a property company holds it or has held it, and so reads what is added
+ * @param quoted whether it is the sender's own, and has a quote that has reached them and that they can answer
  */
 public record KnownTicket(
         String number,
@@ -55,7 +56,8 @@ public record KnownTicket(
         @With boolean staffOnly,
         @With boolean today,
         boolean withCompany,
-        @With LastWord lastWord) {
+        @With LastWord lastWord,
+        @With boolean quoted) {
 
     /** Tickets that the sender heard of within this time of each other came from one message. */
     public static final Duration ONE_TURN = Duration.ofSeconds(5);

@@ -16,6 +16,7 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.chat.WebRepairs;
+import org.bandeng.ticket.price.PriceService;
 import org.bandeng.ticket.survey.SurveyService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Service;
@@ -35,6 +36,7 @@ public class ResidentTicketService {
     private final ResidentRepository residents;
     private final WebComments webComments;
     private final WebRepairs repairs;
+    private final PriceService prices;
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
 
@@ -93,6 +95,19 @@ public class ResidentTicketService {
                         .flatMap(ticket -> ticketService.change(ticket.number(), answer))
                         .map(changed -> said)
                         .defaultIfEmpty("changed"));
+    }
+
+    /**
+     * Accepts or declines a quote. The caller has checked that the page is the reporter's.
+     *
+     * @param version that of the quote which the page showed
+     */
+    public Mono<String> answerQuote(Ticket ticket, int version, boolean accepts) {
+        return change(
+                ticket,
+                () -> prices.answer(ticket.number(), version, Actor.RESIDENT, accepts, "")
+                        .map(_ -> accepts ? "quote-accepted" : "quote-declined")
+                        .defaultIfEmpty("quote-stale"));
     }
 
     public Mono<String> relocate(Ticket ticket, String words) {

@@ -23,6 +23,7 @@
             "ticket :: leave",
             "ticket :: notification",
             "ticket :: parking",
+            "ticket :: price",
             "ticket :: routing",
             "ticket :: survey",
             "wechat",

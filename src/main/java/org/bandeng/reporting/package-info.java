@@ -21,6 +21,7 @@
             "ticket",
             "ticket :: appointment",
             "ticket :: issue",
+            "ticket :: price",
             "ticket :: search",
             "ticket :: survey",
             "ticket :: volunteer",

@@ -133,7 +133,8 @@ final class SimulatedTickets {
                 false,
                 false,
                 false,
-                KnownTicket.LastWord.OURS);
+                KnownTicket.LastWord.OURS,
+                false);
         state = new State(ticket, known, now, false);
     }
 
@@ -234,7 +235,8 @@ final class SimulatedTickets {
                 false,
                 open.today(),
                 false,
-                KnownTicket.LastWord.THEIRS);
+                KnownTicket.LastWord.THEIRS,
+                false);
         Map<String, String> variables = Map.of(
                 "ticket.office",
                 place == null

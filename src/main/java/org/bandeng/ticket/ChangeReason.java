@@ -80,6 +80,16 @@ public enum ChangeReason implements Coded {
     REFERRAL_DONE,
     /** The link of an outside party was withdrawn. */
     REFERRAL_WITHDRAWN,
+    /** The assignee has named a price. A reminder of that quote has this cause too. */
+    QUOTED,
+    QUOTE_ACCEPTED,
+    QUOTE_DECLINED,
+    /** The hold for a quote ended without an answer, which is no consent. */
+    QUOTE_UNANSWERED,
+    /** A payment was recorded or corrected. */
+    PAID,
+    /** Somebody who had the ticket before says that the work is done. */
+    REPORTED_DONE,
     /** The hold expired. */
     WAITED_LONG_ENOUGH,
     /** The ticket was on hold for a resident, who has now answered. */
@@ -88,4 +98,12 @@ public enum ChangeReason implements Coded {
     CONFIRMED,
     /** No reporter answered. */
     NO_ANSWER;
+
+    /** Returns whether it is about money, of which only the reporter and the assignee hear. */
+    public boolean isAboutPrice() {
+        return switch (this) {
+            case QUOTED, QUOTE_ACCEPTED, QUOTE_DECLINED, QUOTE_UNANSWERED, PAID -> true;
+            default -> false;
+        };
+    }
 }

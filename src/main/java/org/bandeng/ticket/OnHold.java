@@ -38,7 +38,9 @@ public record OnHold(Reason what, Instant since) {
         /** 等配件: waits for ordered parts. Pauses the SLA clock. */
         PARTS(true),
         /** 等别的单位: waits for another office. The SLA clock keeps running, because residents do not care which office is slow. */
-        OFFICE(false);
+        OFFICE(false),
+        /** 等厂家: waits for a manufacturer or another outside firm, and the job stays with its assignee. Pauses the SLA clock. */
+        CONTRACTOR(true);
 
         private final boolean still;
 

@@ -4,6 +4,7 @@ import java.util.function.BiFunction;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.ticket.Labels.Priority;
+import org.bandeng.ticket.price.PriceRepository;
 import org.bandeng.ticket.routing.AssignmentPolicy;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
@@ -15,6 +16,7 @@ import reactor.core.publisher.Mono;
 public class PriorityService {
 
     private final TicketService ticketService;
+    private final PriceRepository prices;
     private final Reassignments reassignments;
     private final TriageService triages;
 
@@ -129,9 +131,12 @@ public class PriorityService {
     private Mono<Ticket> withoutHold(Ticket ticket) {
         return ticket.waiting() == null
                 ? Mono.just(ticket)
-                : ticketService.apply(
-                        ticket,
-                        TicketCommand.of(TicketAction.RESUME, Actor.SYSTEM, "").inPrivate());
+                : prices.isAwaited(ticket)
+                        .flatMap(quoted -> ticketService.apply(
+                                ticket,
+                                TicketCommand.of(TicketAction.RESUME, Actor.SYSTEM, "")
+                                        .because(quoted ? ChangeReason.QUOTE_UNANSWERED : null)
+                                        .inPrivate()));
     }
 
     private Mono<Ticket> raise(Ticket ticket, TicketCommand command) {

@@ -10,6 +10,7 @@ import lombok.extern.slf4j.Slf4j;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.data.DueJob;
+import org.bandeng.ticket.price.PriceRepository;
 import org.bandeng.ticket.routing.DeadlineRescheduler;
 import org.bandeng.ticket.routing.RoutingRules;
 import org.bandeng.ticket.survey.ResolutionFeedback;
@@ -42,6 +43,7 @@ public class SlaJobs {
     private final DeadlineRescheduler rescheduler;
     private final ResolutionFeedback resolutionFeedback;
     private final RepairChecks repairChecks;
+    private final PriceRepository prices;
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
 
@@ -137,7 +139,10 @@ public class SlaJobs {
                 ? tickets.lastNote(ticket, TicketAction.WAIT)
                         .filter(waitsFor -> ticket.waiting() != null)
                         .defaultIfEmpty("")
-                        .map(note -> new Due(ticket, reminder(ticket, note)))
+                        .zipWhen(
+                                _ -> prices.isAwaited(ticket),
+                                (note, quoted) -> reminder(ticket, note).because(quoted ? ChangeReason.QUOTED : null))
+                        .map(reminder -> new Due(ticket, reminder))
                 : Mono.empty();
     }
 
@@ -151,7 +156,11 @@ public class SlaJobs {
         return switch (ticket.status()) {
             case OPENED, DISPATCHED -> notAccepted(ticket);
             case ACCEPTED, IN_PROGRESS -> reassignments.escalateOrReassign(ticket, ChangeReason.NOT_RESOLVED);
-            case WAITING -> Mono.just(system(TicketAction.RESUME, ChangeReason.WAITED_LONG_ENOUGH));
+            case WAITING ->
+                prices.isAwaited(ticket)
+                        .map(quoted -> system(
+                                TicketAction.RESUME,
+                                quoted ? ChangeReason.QUOTE_UNANSWERED : ChangeReason.WAITED_LONG_ENOUGH));
             case RESOLVED ->
                 resolutionFeedback
                         .tally(ticket)

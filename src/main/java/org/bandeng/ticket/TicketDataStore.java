@@ -64,6 +64,7 @@ public class TicketDataStore implements PersonalDataStore {
                                 where ticket_id = $1),
                             referrals as (update ticket_referral set request = '', answer = '', withdrawn_at = coalesce(withdrawn_at, created_at) where ticket_id = $1),
                             tasks as (update ticket_task set title = '××', result = '' where ticket_id = $1),
+                        prices as (update ticket_price set quote_for = '' where ticket_id = $1),
                         followers as (update ticket_follower set words = '' where ticket_id = $1)
                         update ticket set summary = '', words = '', gist = '', place_text = $2, tags = '{}', plate = '', bay = '', charger = '',
                     merged_parking = '{}', words_forgotten = true where id = $1""", ticket.id, directory.nameOf(ticket.placeId)));
@@ -173,7 +174,8 @@ public class TicketDataStore implements PersonalDataStore {
                         where ticket_id = any($2::bigint[])),
                     tasks as (update ticket_task set title = redact(title, $1), office = redact(office, $1), result = redact(result, $1)
                         where ticket_id = any($2::bigint[])),
-                    followers as (update ticket_follower set words = redact(words, $1) where ticket_id = any($2::bigint[])),
+                    prices as (update ticket_price set quote_for = redact(quote_for, $1) where ticket_id = any($2::bigint[])),
+                followers as (update ticket_follower set words = redact(words, $1) where ticket_id = any($2::bigint[])),
                 surveys as (update survey set comment = redact(comment, $1) where ticket_id = any($2::bigint[])),
                     corrections as (update staff_correction set words = redact(words, $1) where ticket_id = any($2::bigint[])),
                     assignments as (update volunteer_assignment set title = redact(title, $1) where ticket_number = any($3::bigint[]))

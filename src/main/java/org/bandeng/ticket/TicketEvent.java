@@ -31,6 +31,11 @@ public record TicketEvent(
         return ticket.updatedAt();
     }
 
+    /** Returns a copy for one reader, with another note. */
+    public TicketEvent withNote(String words) {
+        return new TicketEvent(id, action, actor, ticket, cause, words, isPrivate);
+    }
+
     /** The name in message keys. */
     public String type() {
         return action.code();

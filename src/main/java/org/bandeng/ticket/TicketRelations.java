@@ -8,6 +8,8 @@ import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.ValidationException;
+import org.bandeng.ticket.price.Price;
+import org.bandeng.ticket.price.PriceRepository;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Mono;
@@ -24,6 +26,7 @@ public class TicketRelations {
     private final MergedTickets merges;
     private final SharedTickets shared;
     private final Reassignments reassignments;
+    private final PriceRepository prices;
 
     /**
      * Merges a duplicate into another ticket. The duplicate's reporters become followers of the target, which also gets
@@ -32,7 +35,7 @@ public class TicketRelations {
      * @param version the version of the duplicate that the caller saw
      * @return the one that stays, or empty if either ticket is unknown; fails like {@link TicketService#change(TicketNumber, int,
      *     TicketCommand)}, and also if the target is not open or is the same ticket, if {@link PersonalAlarms} forbids it, or if
-     *     the one that would end has an agreed visit
+     *     the one that would end has an agreed visit or a price
      */
     @Transactional
     public Mono<Ticket> merge(TicketNumber number, int version, TicketNumber into, StaffId staff) {
@@ -59,10 +62,17 @@ public class TicketRelations {
             return ValidationException.error("agreed-visit");
         }
         TicketCommand link = TicketCommand.of(TicketAction.LINK, who, MergedTickets.MERGED + duplicate.number());
-        return requireSameReaders(duplicate, kept)
+        return hasPrice(duplicate)
+                .doOnNext(priced -> ValidationException.require(!priced, "merge-price", ""))
+                .then(requireSameReaders(duplicate, kept))
                 .then(reassignments.requireOwn(duplicate, who))
                 .then(Mono.defer(() -> merges.merge(duplicate, kept, who)))
                 .flatMap(target -> ticketService.execute(target, link));
+    }
+
+    /** A price stays on its ticket, so a merge would hide it from the repairer, and a later payment would be told to the neighbour. */
+    private Mono<Boolean> hasPrice(Ticket ticket) {
+        return prices.of(ticket.id()).map(Price::concernsReporter);
     }
 
     private Mono<Void> requireSameReaders(Ticket one, Ticket other) {
@@ -80,9 +90,9 @@ public class TicketRelations {
 
     /**
      * Merges two tickets that their reporter calls one matter. The target gets the duplicate's words. If only the duplicate has an
-     * agreed visit, the two change roles.
+     * agreed visit or a price, the two change roles.
      *
-     * @return the one that stays; empty unless both are open, ordinary tickets of this resident, and one has no agreed visit
+     * @return the one that stays; empty unless both are open, ordinary tickets of this resident, and one has neither
      */
     @Transactional
     public Mono<Ticket> mergeByReporter(TicketNumber number, TicketNumber into, ResidentId reporter) {
@@ -94,10 +104,12 @@ public class TicketRelations {
                 .flatMap(target -> ticketService
                         .lockAndLoad(number)
                         .filter(mergeable.and(duplicate -> duplicate.aboutCompany() == target.aboutCompany()))
-                        .flatMap(duplicate ->
-                                duplicate.comingVisit(ticketService.now()).isPresent()
-                                        ? mergeOwn(target, duplicate)
-                                        : mergeOwn(duplicate, target)));
+                        .flatMap(duplicate -> mayEnd(duplicate)
+                                .flatMap(ends -> ends
+                                        ? mergeOwn(duplicate, target)
+                                        : Mono.just(target)
+                                                .filterWhen(this::mayEnd)
+                                                .flatMap(_ -> mergeOwn(target, duplicate)))));
     }
 
     /**
@@ -126,11 +138,14 @@ public class TicketRelations {
                                         joined, duplicate.labels().priority(), Actor.NEIGHBOUR))));
     }
 
+    private Mono<Boolean> mayEnd(Ticket ticket) {
+        return hasPrice(ticket)
+                .map(priced ->
+                        !priced && ticket.comingVisit(ticketService.now()).isEmpty());
+    }
+
     /** Followers come along only to the same kind of problem at the same place. */
     private Mono<Ticket> mergeOwn(Ticket duplicate, Ticket target) {
-        if (duplicate.comingVisit(ticketService.now()).isPresent()) {
-            return Mono.empty();
-        }
         boolean same =
                 duplicate.category().equals(target.category()) && Objects.equals(duplicate.place(), target.place());
         return (same ? Mono.just(duplicate) : shared.releaseFollowers(duplicate))

@@ -167,13 +167,14 @@ public class TicketRepository {
     /** A note on a ticket that residents do not see. */
     public record PrivateNote(long id, StaffId staff, String note, TicketNumber number, Instant at) {}
 
-    /** Returns the private notes on the resident's visible tickets, latest first. */
+    /** Returns the private notes on the resident's visible tickets, latest first. A quote or a payment is no secret from them. */
     public Flux<PrivateNote> privateNotes(ResidentId resident, TicketVisibility visibility, int limit) {
         return sql.query(
                 PrivateNote.class,
                 """
                 select e.id, e.staff_id, e.note, t.number, e.at from ticket t join ticket_event e on e.ticket_id = t.id
                 where t.resident_id = $1 and e.type = 'note' and e.private and e.staff_id is not null
+                  and coalesce(e.cause, '') not in ('quoted', 'paid')
                   and ($2 or t.place_id = any($3) or t.assignee_id = $4) and %s
                         order by e.at desc limit $5""".formatted(visibility.firmCondition("t")),
                 resident,
@@ -256,6 +257,16 @@ public class TicketRepository {
                 "select note from ticket_event where ticket_id = $1 and type = $2 order by version desc limit 1",
                 ticket.id(),
                 action.code());
+    }
+
+    /** Returns a staff member's open tickets, and those that they have resolved or lost since a time, after accepting them. */
+    public Flux<Ticket> heldSince(StaffId staff, Instant since) {
+        return sql.query(Ticket.class, "select " + COLUMNS + """
+                from ticket t where assignee_id = $1 and (open or status in ('resolved', 'closed') and resolved_at >= $2)
+                    or open and updated_at >= $2 and exists (
+                        select 1 from ticket_event had join ticket_event lost on lost.ticket_id = had.ticket_id and lost.version = had.version + 1
+                        where had.ticket_id = t.id and had.assignee_id = $1 and lost.at >= $2
+                            and (had.status <> 'dispatched' or lost.staff_id = $1))""", staff, since);
     }
 
     /** Returns whether the ticket was ever assigned to the staff member. */

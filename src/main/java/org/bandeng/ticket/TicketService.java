@@ -20,6 +20,7 @@ import org.bandeng.community.StaffRepository;
 import org.bandeng.data.ValidationException;
 import org.bandeng.ticket.appointment.AppointmentChange;
 import org.bandeng.ticket.appointment.AppointmentService;
+import org.bandeng.ticket.price.PriceRepository;
 import org.bandeng.ticket.routing.AssignmentPolicy;
 import org.bandeng.ticket.routing.AssignmentPolicy.RoutingCriteria;
 import org.bandeng.ticket.routing.RoutingRules;
@@ -49,6 +50,7 @@ public class TicketService {
     private final Reassignments reassignments;
     private final Complaints complaints;
     private final RepairChecks repairChecks;
+    private final PriceRepository prices;
     private final ObjectProvider<SharedTickets> shared;
     private final List<TicketListener> listeners;
     private final TransactionalOperator transaction;
@@ -297,7 +299,7 @@ public class TicketService {
     }
 
     /** Locks the ticket's resident and reloads the ticket. A unit of work takes that lock when it stores its changes. */
-    Mono<Ticket> lockAndLoad(TicketNumber number) {
+    public Mono<Ticket> lockAndLoad(TicketNumber number) {
         return tickets.load(number)
                 .flatMap(read -> LoadedTickets.current()
                         .flatMap(collecting -> store.requireUnchanged(read).thenReturn(read.ticket()))
@@ -379,13 +381,17 @@ public class TicketService {
                 .flatMap(shown -> shown ? Mono.empty() : Mono.error(new PhotoMissingException(ticket.number())));
     }
 
-    /** Resumes the ticket if it was on hold for the resident. */
+    /** Resumes the ticket if it was on hold for the resident. Words are no answer to a quote. */
     Mono<Ticket> resumeIfWaitingForResident(Ticket ticket) {
         OnHold onHold = ticket.waiting();
         return onHold != null && onHold.what() == OnHold.Reason.RESIDENT
-                ? apply(
-                        ticket,
-                        TicketCommand.of(TicketAction.RESUME, Actor.SYSTEM, "").because(ChangeReason.ANSWERED))
+                ? prices.isAwaited(ticket)
+                        .flatMap(quoted -> quoted
+                                ? Mono.just(ticket)
+                                : apply(
+                                        ticket,
+                                        TicketCommand.of(TicketAction.RESUME, Actor.SYSTEM, "")
+                                                .because(ChangeReason.ANSWERED)))
                 : Mono.just(ticket);
     }
 

@@ -9,6 +9,8 @@ import org.bandeng.community.Scope;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember.Role;
 import org.bandeng.nlu.privacy.PersonalData;
+import org.bandeng.ticket.price.Price;
+import org.bandeng.ticket.price.Quote;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,6 +162,19 @@ public record TicketVisibility(
         return with(event, mask(ticket, event.ticket()), isCode(event) ? event.note() : mask(ticket, event.note()));
     }
 
+    /** Returns the quote and the payment as the member may read them. An outline has neither. */
+    public Price mask(Ticket ticket, Price price) {
+        Quote quote = price.quote();
+        if (accessTo(ticket).compareTo(Access.MASKED) < 0) {
+            return Price.NONE;
+        }
+        return quote == null
+                ? price
+                : new Price(
+                        new Quote(quote.amount(), mask(ticket, quote.subject()), quote.version(), quote.status()),
+                        price.paid());
+    }
+
     /** The note of a rating is its score, and that of a priority that staff have set is its code. */
     private static boolean isCode(TicketEvent event) {
         return event.action() == TicketAction.RATE
@@ -171,9 +186,18 @@ public record TicketVisibility(
      * stay here. A receiver that needs them reads the ticket, which the audit log records.
      */
     public TicketEvent forWebhook(Ticket ticket, TicketEvent event, boolean reporterErased) {
-        return reporterErased || confidentiality.covers(ticket) || confidentiality.covers(event.ticket())
+        return isKeptFromWebhook(ticket, event, reporterErased)
                 ? with(event, outline(event.ticket(), ""), "")
                 : mask(ticket, event);
+    }
+
+    /** Returns the price that goes to a webhook with an event. It stays here whenever the words do. */
+    public Price forWebhook(Ticket ticket, TicketEvent event, boolean reporterErased, Price price) {
+        return isKeptFromWebhook(ticket, event, reporterErased) ? Price.NONE : mask(ticket, price);
+    }
+
+    private boolean isKeptFromWebhook(Ticket ticket, TicketEvent event, boolean reporterErased) {
+        return reporterErased || confidentiality.covers(ticket) || confidentiality.covers(event.ticket());
     }
 
     /** Returns whether a resident may read what staff note on a ticket. Those who only follow a confidential one may not. */

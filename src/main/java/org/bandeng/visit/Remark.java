@@ -7,7 +7,7 @@ import org.bandeng.community.StaffId;
 /**
  * What a colleague said about a recipient beyond "seen" or "no answer", such as 发烧了.
  *
- * @param worrying false only for good news with a fault in the home
+ * @param worrying false only for good news, which may come with a fault in the home
  */
 public record Remark(long visitId, StaffId staffId, String words, Instant at, boolean worrying) {
 

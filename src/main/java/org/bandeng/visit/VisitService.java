@@ -180,14 +180,14 @@ public class VisitService implements JobHandler {
                         .map(unreached -> notice(recipient, visit).with("staff.name", unreached)));
     }
 
-    /** Keeps words about a fault in the history, and lets the other colleague read them without an alert. */
-    public Mono<Void> passOn(Recipient recipient, String words, StaffId by) {
+    /** Keeps words that tell of no worry in the history, and lets the other colleague read them without an alert. */
+    public Mono<Void> passOn(Recipient recipient, String notice, String words, StaffId by) {
         return visits.visitsOf(recipient)
                 .next()
                 .flatMap(visit -> visits.add(new Remark(visit.id(), by, words, clock.instant(), false)))
                 .then(tellOther(
                         recipient,
-                        Notice.of("visit-fault-told")
+                        Notice.of(notice)
                                 .with("summary", words)
                                 .with("phone", recipient.details().phone()),
                         by))

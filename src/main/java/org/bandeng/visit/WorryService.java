@@ -77,6 +77,19 @@ public class WorryService implements JobHandler {
                 .delayUntil(reply -> visits.add(new Remark(visit.id(), by, words, clock.instant(), true)));
     }
 
+    /**
+     * Asks the visitor to confirm words that sound good, but say more than is understood. The other colleague reads them at once, and
+     * the call is due after a few minutes of silence.
+     */
+    @Transactional
+    public Mono<Notice> askIfWell(Recipient recipient, Visit visit, String words, StaffId by) {
+        Notice question =
+                VisitService.notice("visit-confirm", recipient, visit).with("count", TIME_FOR_RESULT.toMinutes());
+        return service.followUpWithin(TIME_FOR_RESULT, visit)
+                .then(service.passOn(recipient, "visit-told", words, by))
+                .thenReturn(asking(question, recipient, visit));
+    }
+
     /** No pattern knows every word for a failed call. So unclear words about the call leave only a few minutes to report it. */
     private Mono<Notice> replyDuringSearch(Recipient recipient, Visit visit, boolean mayHaveCalled, boolean calls) {
         if (visit.status() == Visit.Status.CALL && mayHaveCalled) {

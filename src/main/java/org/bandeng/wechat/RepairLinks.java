@@ -4,12 +4,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.conversation.JoinOffer;
 import org.bandeng.dialog.NotificationTexts;
+import org.bandeng.interpreter.command.JobChoice;
 import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.interpreter.command.Repair;
 import org.bandeng.notification.NoticeSource;
@@ -17,7 +19,7 @@ import org.bandeng.wechat.webhook.PassiveReply;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes the repairs under a receipt, the steps under a job's card, the offers of 另一件事, 一起关注 and 转给居民, and the answers to an invitation tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
+ * Makes the repairs under a receipt, the steps under a job's card, the choices under a note or a quote, the offers of 另一件事, 一起关注 and 转给居民, and the answers to an invitation tappable, just before the text leaves for WeChat. Nothing that is stored holds this markup.
  *
  * <p>A tap arrives as a text with the link's id in {@code bizmsgmenuid}. WeChat does not document such links.
  */
@@ -37,6 +39,8 @@ public class RepairLinks {
     /** The link hides the number that tells a colleague's notes apart. */
     private static final Pattern PASS_ON = Pattern.compile("(?<=回复“)(转给居民)([0-9]{4,9})-[0-9]{1,6}(?=”)");
 
+    private static final Pattern WITH_REFERENCE = Pattern.compile("(.+?)(" + JobChoice.REFERENCE + ")");
+
     private final WeChatProperties properties;
     private final NoticeSource texts;
 
@@ -48,7 +52,12 @@ public class RepairLinks {
     static String addTo(String text, NotificationTexts texts) {
         Set<String> captions = Stream.concat(
                         Stream.of(Repair.values()).map(repair -> repair.caption(texts)),
-                        JobSteps.TAPPABLE.stream().map(step -> texts.render("caption-" + step, Map.of())))
+                        Stream.of(
+                                        JobSteps.TAPPABLE.stream(),
+                                        Stream.of(JobChoice.values()).map(JobChoice::action),
+                                        Stream.of("quote-yes", "quote-no"))
+                                .flatMap(names -> names)
+                                .map(name -> texts.render("caption-" + name, Map.of())))
                 .filter(SAFE.asMatchPredicate())
                 .collect(Collectors.toSet());
         List<String> quoted = QUOTED.stream()
@@ -65,9 +74,11 @@ public class RepairLinks {
         String passOn = link("$0", "$2", PASS_ON.matcher(text).results().count() > 1 ? "$1$2" : "$1");
         String linked = Stream.of(text.split("\n", -1))
                 .map(line -> {
-                    List<String> words = List.of(line.split(Repair.SEPARATOR, -1));
+                    Matcher choice = WITH_REFERENCE.matcher(line);
+                    boolean refers = choice.matches();
+                    List<String> words = List.of((refers ? choice.group(1) : line).split(Repair.SEPARATOR, -1));
                     return captions.containsAll(words)
-                            ? links(words, id)
+                            ? links(words, refers ? choice.group(2) : id)
                             : quoted.stream()
                                     .reduce(
                                             line,

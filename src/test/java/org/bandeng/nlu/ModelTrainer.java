@@ -64,7 +64,7 @@ final class ModelTrainer {
     private static final List<String> PLEA_ENDINGS = List.of("", "", "吧", "啊", "呀");
 
     /** Besides one model for each {@link TrainingData}, there are two for danger, three for its time, three for triage, one for the {@link MatterKind} and one for promises. */
-    private static final int FURTHER_MODELS = 10;
+    private static final int FURTHER_MODELS = 12;
 
     /** The kinds of matter learn from one in so many ordinary examples and turns. All of them would drown the accusations. */
     private static final int JOB_SAMPLE = 4;
@@ -122,6 +122,8 @@ final class ModelTrainer {
         }
         models.putAll(trainTriage());
         models.put(TrainedModels.key(MatterKind.MODEL), trainMatterKinds());
+        models.put(TrainedModels.key(JobNews.MODEL), train(JobNews.examples(), true));
+        models.put(TrainedModels.key(JobAsides.MODEL), train(JobAsides.examples(), true));
         models.putAll(times.join());
         models.put(TrainedModels.key(EmergencyDetector.DANGER), danger.join());
         return models;

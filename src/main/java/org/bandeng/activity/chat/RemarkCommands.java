@@ -1,6 +1,7 @@
 package org.bandeng.activity.chat;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
@@ -15,6 +16,7 @@ import org.bandeng.community.StaffId;
 import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.command.ChatCommand;
 import org.bandeng.conversation.command.ChatFeature;
+import org.bandeng.conversation.command.FeatureQuestions;
 import org.bandeng.conversation.command.RemarkService;
 import org.bandeng.notification.Notice;
 import org.bandeng.notification.NotificationService;
@@ -32,6 +34,8 @@ class RemarkCommands implements ChatFeature {
 
     private final OwnPlaces places;
     private final AbsenceCommands absences;
+    private final Organizers organizers;
+    private final FeatureQuestions questions;
     private final Announcements announcements;
     private final ActivityRepository activities;
     private final ActivityNotices notices;
@@ -50,6 +54,11 @@ class RemarkCommands implements ChatFeature {
     @Override
     public List<ChatCommand> commands() {
         return Stream.of(
+                        Stream.of(
+                                ChatCommand.forNotes(
+                                        ActivityNotices.SIGN_UP,
+                                        (said, context) -> withoutSlot(said.number(), said.words(), context)),
+                                ChatCommand.learned("cannot-come", this::declined)),
                         about(Announcements.NOTICE, this::announcement),
                         aboutActivity(Mono::just, ActivityNotices.SIGN_UP, ActivityService.REMINDER),
                         aboutActivity(
@@ -63,6 +72,29 @@ class RemarkCommands implements ChatFeature {
                                 AbsenceCommands.LEAVE))
                 .flatMap(commands -> commands)
                 .toList();
+    }
+
+    /** Somebody without any place has nothing to cancel, so 去不成了 answers the invitation. */
+    private Mono<Notice> declined(ChatCommand.Arguments said, MessageContext context) {
+        return questions
+                .justAsked(context)
+                .filter(asked -> asked.command().equals(ActivityNotices.SIGN_UP))
+                .next()
+                .filter(_ -> !context.mayBeReport(said.words()))
+                .filterWhen(_ -> places.of(context.sender()).hasElements().map(has -> !has))
+                .flatMap(asked -> withoutSlot(asked.subject(), said.words(), context));
+    }
+
+    /** Whoever asks for a haircut in their own words would take a bare receipt for a booking, so the slots are offered again. */
+    private Mono<Notice> withoutSlot(long activity, String words, MessageContext context) {
+        return activities
+                .find(activity)
+                .filter(found -> found.isOpen() && !found.slot(1).isEmpty() && !context.isQuestion(words))
+                .filterWhen(found ->
+                        places.in(found.id(), context.sender()).hasElement().map(has -> !has))
+                .delayUntil(found -> organizers.passOn(found, words, context))
+                .map(found -> notices.notice("activity-noted-slots", found)
+                        .asking(Objects.requireNonNull(notices.invitation(found).question())));
     }
 
     /** Somebody who has a place is shown it. Words that a model took for an unclear answer are passed on too. */

@@ -59,7 +59,7 @@ public class TicketReadService {
     /** Returns as much of a ticket as the caller may see, with its reporter. */
     public Mono<TicketResource> show(Caller caller, Ticket ticket) {
         TicketVisibility visibility = caller.visibility();
-        return mapper.map(ticket, visibility::mask)
+        return mapper.map(ticket, visibility::mask, visibility::mask)
                 .flatMap(resource -> contacts.find(ticket.resident())
                         .filter(contact -> visibility.covers(ticket))
                         .flatMap(contact -> callers.limit(contact, ticket.resident(), visibility))
@@ -82,7 +82,7 @@ public class TicketReadService {
         return places.directory()
                 .flatMap(directory ->
                         nextFilled(search.toFilter(caller.visibility(), directory), after, Page.size(limit)))
-                .flatMap(page -> mapper.map(page.tickets(), caller.visibility()::mask)
+                .flatMap(page -> mapper.map(page.tickets(), caller.visibility()::mask, caller.visibility()::mask)
                         .collectList()
                         .map(items -> new Page<>(
                                 items, page.next() == null ? null : page.next().toString())))

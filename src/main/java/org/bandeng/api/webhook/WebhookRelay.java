@@ -8,6 +8,7 @@ import org.bandeng.api.TicketResourceMapper;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.data.DueJob;
+import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.TicketRepository;
@@ -68,13 +69,17 @@ class WebhookRelay {
                         .next()
                         .flatMap(event -> residents
                                 .find(ticket.resident())
-                                .flatMap(reporter ->
-                                        message(event, visibility.forWebhook(ticket, event, reporter.isErased())))));
+                                .flatMap(reporter -> message(visibility, ticket, event, reporter.isErased()))));
     }
 
-    private Mono<WebhookMessage> message(TicketEvent event, TicketEvent seen) {
+    private Mono<WebhookMessage> message(
+            TicketVisibility visibility, Ticket present, TicketEvent event, boolean erased) {
+        TicketEvent seen = visibility.forWebhook(present, event, erased);
         return staff.names()
-                .flatMap(names -> mapper.map(event.ticket(), any -> seen.ticket())
+                .flatMap(names -> mapper.map(
+                                event.ticket(),
+                                any -> seen.ticket(),
+                                (_, price) -> visibility.forWebhook(present, event, erased, price))
                         .map(ticket -> new WebhookMessage(
                                 "ticket." + event.type(),
                                 event.at(),

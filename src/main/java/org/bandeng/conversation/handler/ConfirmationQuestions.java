@@ -277,9 +277,11 @@ record ConfirmationQuestions(DialogActionExecutor actions, DialogRunner dialogs)
                         "list",
                         numbered(lines),
                         "name",
-                        texts.render("work-action-" + step, Map.of()),
+                        texts.render("work-action-" + step, Map.of("text", asked.told())),
                         "note",
-                        asked.told().isEmpty() ? "" : texts.render("job-confirm-told", Map.of("text", asked.told()))));
+                        asked.told().isEmpty() || step.equals(JobSteps.PAID)
+                                ? ""
+                                : texts.render("job-confirm-told", Map.of("text", asked.told()))));
     }
 
     private static String numbered(List<String> lines) {

@@ -22,6 +22,7 @@ import org.bandeng.dialog.ReplyPart;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Step;
 import org.bandeng.interpreter.AskedQuestion;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.knowledge.FoundAnswer;
 import org.springframework.stereotype.Component;
@@ -74,11 +75,32 @@ public class FollowUpHandlers implements CommandHandlers {
         Optional<FoundAnswer> found =
                 context.understood().answerTo(text(command)).or(() -> costOfRepairs(command, context));
         boolean byTheBot = found.isPresent() || ANSWERED_BY_THE_BOT.contains(command.reply());
+        if (found.isEmpty() && isForAssignee(command)) {
+            return askAssignee(command, context);
+        }
         Mono<Void> noted =
                 byTheBot && text(command).length() > LONGEST_BARE_QUESTION ? note(command, context) : Mono.empty();
         return noted.then(Mono.defer(() -> found.isPresent()
                 ? dialogs.say(context.withoutSideQuestion(), text(command), found.get())
                 : run(command, context)));
+    }
+
+    /** The bot knows the deadline, but only whoever has accepted the job knows when they come, or how long a part takes. */
+    private static boolean isForAssignee(FollowUpCommand command) {
+        return command.reply().equals("when")
+                && command.ticket().isOwn()
+                && command.ticket().status() == KnownTicket.Status.ACCEPTED;
+    }
+
+    /** The script urges a late ticket with these words, so they need no note then. */
+    private Mono<TurnResult> askAssignee(FollowUpCommand command, MessageContext context) {
+        return find(command, context)
+                .flatMap(ticket -> ticket.isTrue("ticket.late")
+                        ? run(command, command.reply(), ticket, context)
+                        : note(command, context)
+                                .then(Mono.defer(() -> run(command, context)))
+                                .map(result ->
+                                        result.with(context.part(ReplyPart.Kind.RECEIPT, "assignee-asked", Map.of()))));
     }
 
     /** The office's answer for the ticket's category is more exact, and the script gives it. */

@@ -47,7 +47,10 @@ public record QuestionLimit(DialogRunner dialogs) {
                         && result.parts().stream().noneMatch(part -> part.is(ReplyPart.Kind.QUESTION)))) {
             return ofScript(result, answer, context);
         }
-        String id = asked.kind().code() + asked.tickets().stream().sorted().toList();
+        // A repairer who is asked about another step is not asked again.
+        String id = asked.kind().code()
+                + (asked.kind() == Confirmation.Kind.WORK ? asked.detail() : "")
+                + asked.tickets().stream().sorted().toList();
         return limit(result, id, context, () -> {
             TurnResult rest = withoutQuestion(result).withState(result.after().withConfirmation(null));
             return safe.take(asked, context.with(rest.after()))

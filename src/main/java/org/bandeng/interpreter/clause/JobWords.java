@@ -3,6 +3,7 @@ package org.bandeng.interpreter.clause;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.bandeng.chinese.WaitingDays;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Thresholds;
@@ -42,8 +43,7 @@ public record JobWords(Clause said, String script, String report, String place) 
 
     /** Returns the clauses that only tell of the step and speak of no person, so that the resident may read them; empty if there are none. */
     public String forResident(String step) {
-        // 敲了半天门没人 would sound like a reproach.
-        return ToResident.asksForSecrecy(said.text()) || step.equals("wait-resident")
+        return ToResident.asksForSecrecy(said.text())
                 ? ""
                 : said.parts().stream()
                         .filter(part -> part.length() <= LONGEST_PUBLIC
@@ -65,6 +65,11 @@ public record JobWords(Clause said, String script, String report, String place) 
     /** Returns whether the words are enough for a note. */
     public static boolean isSentence(Clause said) {
         return AnswerPatterns.isSentence(said.text());
+    }
+
+    /** Returns whether the words only say how long something takes. */
+    public static boolean isBareDuration(Clause said) {
+        return WaitingDays.isBare(said.text());
     }
 
     /** Returns whether words about an absence name the sender or a leave. Otherwise they may tell of somebody else. */

@@ -36,6 +36,8 @@ public record QuestionReader(Situation situation, Clause said) {
 
     /** A letter may have more, but each costs a run of the model. */
     private static final int MAX_QUESTIONS = 4;
+    /** 有电梯没有 has room for a thing. A longer form may enclose a whole report, as 有人偷电瓶看见没 does. */
+    private static final int LONGEST_FORM = 5;
 
     private static final Pattern HOW_MUCH = Pattern.compile("几[十百千]?[块毛个多元]钱?|多钱");
 
@@ -86,6 +88,17 @@ public record QuestionReader(Situation situation, Clause said) {
         Clause words = said.read(question.words());
         boolean vague = question.topic() == Topic.OTHER || (question.topic() == Topic.GENERAL && !isKnown(words));
         return question.topic().isAboutOffice() || (!vague && total(learnedTopics(words)) >= Thresholds.IN_STORY);
+    }
+
+    /** The 没有 in 有电梯没有 states no fault, but 电梯怎么不动了 still has one without its question word. */
+    public static Clause withoutForms(Clause words) {
+        return words.read(
+                words.parts().stream().map(QuestionReader::withoutForm).collect(Collectors.joining("，")));
+    }
+
+    private static String withoutForm(Clause part) {
+        String rest = QuestionForms.MARKS.removeFrom(part.text());
+        return part.text().length() - rest.length() < LONGEST_FORM ? rest : part.text();
     }
 
     /** Returns the clauses that are none of the questions. */

@@ -26,10 +26,25 @@ public final class JobSteps {
     /** Like {@link #ASIDE}, but words that are plainly for the resident are sent to them. */
     public static final String TELL_RESIDENT = "tell-resident";
 
+    /** Sends the resident a price. Without an amount, it asks for one. */
+    public static final String QUOTE = "quote";
+    /** Asks whether the amount in the words was paid. With the amount as {@code told}, it records that. */
+    public static final String PAID = "paid";
+
+    public static final String WAIT_CONTRACTOR = "wait-contractor";
+    /** Notes the words, and asks who is to do a job that the company cannot. */
+    public static final String NOT_OURS = "not-ours";
+    /** Notes the words without a choice, because they go to the office. */
+    public static final String FOR_OFFICE = "for-office";
+    /** Offers the choice under the last note again, because a bare yes chooses nothing. */
+    public static final String CHOOSE_AGAIN = "choose-again";
+    /** Takes words about a job that the sender had, or has closed. It declines if they mean none. */
+    public static final String EARLIER_JOB = "earlier-job";
+
     /** Ends the name of a step that is for several jobs at once. */
     public static final String ALL = "-all";
 
-    public static final Set<String> HOLDS = Set.of("wait-resident", "wait-parts", "wait-office");
+    public static final Set<String> HOLDS = Set.of("wait-resident", "wait-parts", "wait-office", WAIT_CONTRACTOR);
 
     /** The steps that a card may offer. Each has a notice {@code caption-STEP}. */
     public static final List<String> TAPPABLE = List.of(ACCEPT, "decline", HAND_OVER, RESOLVE, EXPLAIN, ESCALATE, UNDO);

@@ -170,7 +170,8 @@ public record TurnSituation(
                 false,
                 false,
                 false,
-                ticket.survey() ? KnownTicket.LastWord.OURS : KnownTicket.LastWord.THEIRS);
+                ticket.survey() ? KnownTicket.LastWord.OURS : KnownTicket.LastWord.THEIRS,
+                false);
     }
 
     private static OpenQuestion open(Question question, List<KnownTicket> tickets) {

@@ -1,5 +1,6 @@
 package org.bandeng.interpreter.policy;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.dialog.Answer;
@@ -11,6 +12,8 @@ import org.bandeng.interpreter.clause.DangerInJob;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.JobSteps;
+import org.bandeng.interpreter.command.JobText;
 import org.bandeng.interpreter.reading.EmergencyBuilder;
 
 /** Raises the alarm for a danger in a colleague's exact command about a job, or in their answer to a question about one. */
@@ -26,6 +29,7 @@ record DangerAtWork(Turn turn, Situation situation, Clause said, Decision decisi
         if ((work.isEmpty() && !answers)
                 || !message.tap().isEmpty()
                 || message.alarm().isEmpty()
+                || work.filter(this::isPrice).isPresent()
                 || situation.scripts().forEvent("emergency").isEmpty()) {
             return decision;
         }
@@ -42,6 +46,13 @@ record DangerAtWork(Turn turn, Situation situation, Clause said, Decision decisi
                 : builder.alarm(
                         message.alarm(), work.map(GeneralCommand.Work::words).orElse(message.text()));
         return work.isPresent() ? decision.withLast(alarm) : Decision.of(alarm);
+    }
+
+    /** A bare 120 is a price if the bot has asked for one, or if it answers the resident. */
+    private boolean isPrice(GeneralCommand.Work work) {
+        return JobText.among(situation.jobs(), work.words()).isBareAmount()
+                && (List.of(JobSteps.QUOTE, JobSteps.PAID).contains(work.action())
+                        || jobs(Optional.of(work)).anyMatch(job -> JobGuess.awaitsAnswer(job) && !job.urgent()));
     }
 
     /** Without a number, the words may be about any open job. */

@@ -70,6 +70,12 @@ record FeatureEvidence(Turn turn, Clause said, Subject.OfFeature subject) {
         return subject.question().category().isEmpty();
     }
 
+    /** An organizer cannot help with 屋里冰凉，暖气啥时候来, while a notice of works or an announcement may answer it. */
+    private boolean isPressing(Clause words) {
+        return InvitationEvidence.isInvitation(subject.question())
+                && words.today().isPresent();
+    }
+
     private boolean isReport(Input.Words request) {
         double probability = turn.readings().ofReport();
         Clause words = said.read(request);
@@ -82,7 +88,10 @@ record FeatureEvidence(Turn turn, Clause said, Subject.OfFeature subject) {
                         .isEmpty()) {
             return false;
         }
-        boolean asksOnly = words.isQuestion() && !words.statesFault();
+        if (new InvitationEvidence(words, subject.question()).reportsNothing()) {
+            return false;
+        }
+        boolean asksOnly = words.isQuestion() && !words.statesFault() && !isPressing(words);
         return (isAnnouncement() && !asksOnly && probability >= Thresholds.LIKELY)
                 || (!(asksOnly && probability < Thresholds.SURE)
                         && new NewMatter(words, request, probability)

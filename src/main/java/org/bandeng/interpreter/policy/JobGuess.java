@@ -18,6 +18,7 @@ import org.bandeng.interpreter.clause.JobWords;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.JobSteps;
+import org.bandeng.interpreter.command.JobText;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.JobNames;
 
@@ -30,7 +31,7 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
     /** A job that still needs somebody must not end with an explanation, so that has to be this much likelier than passing it up. */
     private static final double TO_EXPLAIN = 3;
 
-    private static final int MAX_CHOICES = 6;
+    static final int MAX_CHOICES = 6;
 
     /** All of these say that the sender cannot finish the job now. */
     private static final Set<String> CANNOT =
@@ -67,6 +68,13 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
                 .findFirst()
                 .map(asked -> take(staysOpen(asked) ? JobSteps.ESCALATE : asked))
                 .orElseGet(this::noted);
+    }
+
+    /** The resident hears of an undoing at once, and the model takes any afterthought for one: 忘了说，这个不收费. */
+    private boolean plainlyTakesBack() {
+        return said.parts().size() == 1
+                || said.has(Cue.PERSISTS)
+                || JobText.among(situation.jobs(), said.text()).mayBeUnfinished();
     }
 
     /** The model prefers one job, also for 水龙头和暖气都弄好了. */
@@ -155,15 +163,15 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
                         turn.subjects().job().filter(KnownTicket::isFinished).or(this::justClosed).stream())
                 .filter(KnownTicket::isFinished)
                 .findFirst();
-        return closed.map(job -> Decision.of(on(job, JobSteps.UNDO))).orElseGet(this::noted);
+        return closed.map(job ->
+                        plainlyTakesBack() ? Decision.of(on(job, JobSteps.UNDO)) : ask(JobSteps.UNDO, List.of(job)))
+                .orElseGet(this::noted);
     }
 
     /** Asks whether the step is meant, or for which of several jobs. */
     Decision ask(String step, List<KnownTicket> jobs) {
         String single = JobSteps.single(step);
-        String own = jobs.size() == 1 && JobSteps.isPublic(single)
-                ? new JobWords(said.read(work.words()), jobs.get(0)).forResident(single)
-                : "";
+        String own = jobs.size() == 1 && JobSteps.isPublic(single) ? forResident(single, jobs.get(0)) : "";
         boolean standard = own.isEmpty() && JobSteps.isPublic(single) && !single.equals(JobSteps.EXPLAIN);
         return new Decision.Confirm(
                 List.of(),
@@ -177,6 +185,16 @@ record JobGuess(Turn turn, Situation situation, Clause said, GeneralCommand.Work
                         0,
                         step,
                         standard ? situation.texts().render(JobSteps.standardWords(single), Map.of()) : own));
+    }
+
+    private String forResident(String step, KnownTicket job) {
+        // 敲了半天门没人 would sound like a reproach.
+        if (step.equals("wait-resident")) {
+            return "";
+        }
+        return step.equals(JobSteps.EXPLAIN)
+                ? new JobWords(said.read(work.words()), job).forResident(step)
+                : JobText.about(job.number(), job.place(), work.words()).forResident();
     }
 
     /** The fallback. Words that surely tell of work on an offered job also accept it. */

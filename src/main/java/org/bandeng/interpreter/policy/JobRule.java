@@ -10,19 +10,18 @@ import java.util.stream.Stream;
 import org.bandeng.interpreter.Confirmation;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Situation;
-import org.bandeng.interpreter.Subject;
 import org.bandeng.interpreter.Thresholds;
 import org.bandeng.interpreter.clause.Assent;
 import org.bandeng.interpreter.clause.Clause;
 import org.bandeng.interpreter.clause.Cue;
 import org.bandeng.interpreter.clause.JobWords;
-import org.bandeng.interpreter.clause.QuestionReader;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.JobSteps;
+import org.bandeng.interpreter.command.JobText;
 import org.bandeng.interpreter.command.ToResident;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.ExactConfirmation;
@@ -43,12 +42,19 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
         Optional<Decision> answer =
                 situation.confirmation(Confirmation.Kind.WORK).flatMap(this::answerTo);
         if (answer.isPresent() || turn.isExact()) {
-            return withWarnings(answer.or(this::acknowledged)
+            Turn exact = withWarnings(answer.or(this::acknowledged)
                     .or(this::doubtfulResult)
                     .or(this::besideChoice)
                     .orElse(decision));
+            return exact.attempting(attempts().chooseAgain(exact.decision()));
         }
-        Turn next = withWarnings(toResident().or(this::acknowledged).orElseGet(this::steps));
+        Turn stepped = withWarnings(toResident()
+                .or(this::acknowledged)
+                .orElseGet(() -> new JobOutcome(turn, situation, said, steps()).apply()));
+        Turn next = stepped.attempting(
+                said.isYes()
+                        ? attempts().chooseAgain(stepped.decision())
+                        : attempts().earlierJob());
         // The office's knowledge answers a colleague too, unless they ask about the job.
         return (decision.has(GeneralCommand.Ask.class) || said.isQuestion())
                         && !next.decision().equals(decision)
@@ -66,7 +72,7 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
     private Optional<Decision> answerTo(Confirmation asked) {
         boolean plain = turn.isExact() && !decision.has(GeneralCommand.Deny.class, GeneralCommand.AskAgain.class);
         String step = JobSteps.single(asked.detail());
-        if (plain) {
+        if (plain || List.of(JobSteps.PAID, JobSteps.QUOTE).contains(step)) {
             return Optional.empty();
         }
         List<KnownTicket> named = names().in(said.text(), situation.jobs());
@@ -87,7 +93,14 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                 .filter(any -> (asked.tickets().size() == 1 || JobSteps.isForAll(asked.detail()))
                         && !decision.has(GeneralCommand.Deny.class)
                         && repeatsYes(step, asked))
+                .filter(this::addsNoAmount)
                 .map(this::confirmed);
+    }
+
+    /** 对，收了40 says more than yes, and gets the choice. */
+    private boolean addsNoAmount(Confirmation asked) {
+        return !JobSteps.single(asked.detail()).equals(JobSteps.RESOLVE)
+                || !JobText.among(situation.jobs(), said.text()).hasAmount();
     }
 
     /** 除了301 and 301明天去 name a job too, so anything but its name is asked about again. */
@@ -112,6 +125,7 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
     }
 
     private boolean repeatsYes(String step, Confirmation asked) {
+
         if (step.equals(JobSteps.RESOLVE) && said.isListed("job-done")) {
             return true;
         }
@@ -143,7 +157,8 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                 .flatMap(work ->
                         situation.jobs().stream().filter(job -> job.number().equals(work.ticket())))
                 .findFirst()
-                .map(job -> guess(JobSteps.RESOLVE, job, said.text()).ask(JobSteps.RESOLVE, List.of(job)));
+                .map(job -> guess(JobSteps.RESOLVE, job, said.text()).ask(JobSteps.RESOLVE, List.of(job)))
+                .map(asked -> new JobOutcome(turn, situation, said, asked).apply());
     }
 
     /** The question which job is meant keeps only the choice, so staff get words that say more or something else. */
@@ -217,7 +232,9 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
     private Decision steps() {
         List<Command> read = decision.meant().commands();
         if (!decision.has(GeneralCommand.Work.class)) {
-            return read.isEmpty() || decision instanceof Decision.Confirm ? decision : withoutStep(read);
+            return read.isEmpty() || decision instanceof Decision.Confirm
+                    ? decision
+                    : new JobSubject(turn, situation, said, decision).apply(read);
         }
         List<Decision> parts = read.stream()
                 .map(command -> command instanceof GeneralCommand.Work work ? stepOf(work) : Decision.of(command))
@@ -312,52 +329,6 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
                         : first.withWords(words));
     }
 
-    /** The model has found no step. The words still stay with a job that is the subject, or that they name. */
-    private Decision withoutStep(List<Command> read) {
-        List<KnownTicket> named = names().in(said.text(), situation.jobs());
-        boolean free = turn.subjects().all().stream()
-                .allMatch(subject -> List.of(Subject.Kind.JOB, Subject.Kind.TICKET, Subject.Kind.SURVEY)
-                        .contains(subject.kind()));
-        Optional<KnownTicket> job = named.stream()
-                .filter(any -> free && !turn.isAsked())
-                .findFirst()
-                .or(turn.subjects()::job);
-        if (job.isPresent() && read.stream().allMatch(command -> staysWith(job.get(), command, !named.isEmpty()))) {
-            return names().otherJob()
-                    .map(number -> Decision.of(new GeneralCommand.Work(JobSteps.LIST, number, "", true)))
-                    .orElseGet(() -> Decision.of(new GeneralCommand.Work(
-                            said.isQuestion() ? JobSteps.CARD : JobSteps.TELL_RESIDENT,
-                            job.get().number(),
-                            said.text(),
-                            true)));
-        }
-        // Colleagues answer each other in the conversation, so a question opens no enquiry.
-        return decision.only() instanceof GeneralCommand.Ask && free && (turn.subject() == null || job.isPresent())
-                ? Decision.of(new GeneralCommand.PassOn("job-passed-to-office"))
-                : decision;
-    }
-
-    private boolean staysWith(KnownTicket job, Command command, boolean named) {
-        if (turn.startsReport(command)) {
-            return !job.isApartFrom(said.place())
-                    && !said.announcesMatter()
-                    && turn.readings().ofReport()
-                            < (named
-                                    ? Thresholds.IN_STORY
-                                    : said.hasAddress() ? Thresholds.MAYBE_REPORT : Thresholds.TO_ACT);
-        }
-        if (command instanceof FollowUpCommand about) {
-            return !about.ticket().isAssigned()
-                    && !turn.namesThingOf(said, about.ticket())
-                    && turn.message().namedTicket(situation).isEmpty()
-                    && about.is(FollowUpCommand.Comment.class, FollowUpCommand.AskAbout.class);
-        }
-        return command.is(GeneralCommand.Unclear.class, GeneralCommand.Complain.class, GeneralCommand.SetContact.class)
-                || (command instanceof GeneralCommand.ListTickets
-                        && situation.reported().isEmpty())
-                || (command instanceof GeneralCommand.Ask && !QuestionReader.asksAboutOffice(said));
-    }
-
     private boolean isLikely(String step) {
         return turn.readings()
                         .shareOf(label ->
@@ -367,6 +338,10 @@ record JobRule(Turn turn, Situation situation, Clause said, Decision decision) {
 
     private JobGuess guess(String step, KnownTicket job, String words) {
         return new JobGuess(turn, situation, said, new GeneralCommand.Work(step, job.number(), words, true));
+    }
+
+    private JobAttempts attempts() {
+        return new JobAttempts(turn, situation, said);
     }
 
     private JobNames names() {

@@ -48,7 +48,7 @@ record OtherMatterHint(Turn turn, Clause said, @Nullable Subject subject) {
     boolean suggestsOther() {
         if (subject instanceof Subject.OfFeature feature && feature.question().isAboutTopic()) {
             // Most opinions resemble a report, and a mediation's receipt has a hint of its own.
-            return (said.statesFault() || (said.hasAddress() && said.isReport()))
+            return (said.statesFault() || ((said.hasAddress() || said.isQuestion()) && said.isReport()))
                     && !feature.question().isAboutMediation();
         }
         if (!(subject instanceof Subject.OfTicket about)

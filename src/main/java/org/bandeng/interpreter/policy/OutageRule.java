@@ -116,6 +116,7 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
         double reports = probabilityOf(Verb.START);
         Optional<Mention> learned = Optional.of(said.text())
                 .filter(any -> reports + probabilityOf(Verb.ASK) >= Thresholds.MAYBE_OUTAGE)
+                .filter(_ -> !mayAskAboutInvitation())
                 .flatMap(utilities::subjectOf)
                 .map(utility -> new Mention(utility, true, asks || reports >= Thresholds.LIKELY));
         Optional<Mention> listed = utilities.read(said, place);
@@ -123,6 +124,18 @@ record OutageRule(Turn turn, Situation situation, Clause said, UtilityReader uti
                 .or(() -> listed.filter(Mention::off))
                 .or(() -> learned)
                 .or(() -> listed);
+    }
+
+    /** After an invitation to a repair day, the 电 in 电饭锅不加热了，能拿去修不 is no power cut. */
+    private boolean mayAskAboutInvitation() {
+        return turn.subject() instanceof Subject.OfFeature about
+                && InvitationEvidence.isInvitation(about.question())
+                && !turn.startsReport()
+                && said.category().filter(said::namesThing).isEmpty()
+                && said.parts().stream()
+                        .anyMatch(part -> !part.isQuestion()
+                                && part.isSureReport()
+                                && part.today().isEmpty());
     }
 
     private List<Decision> decisions(Command usual, boolean question, Mention mention, Candidate place) {

@@ -18,7 +18,19 @@ record PlainAnswers(Turn turn, Situation situation, Clause said, Decision decisi
         return decision.flatMap(command -> command instanceof GeneralCommand.AnswerFeature answer
                         && answer.question().isAboutTopic()
                 ? checked(answer)
-                : Stream.of(command));
+                : Stream.of(isReportInstead(command) ? turn.reports().report(said.words()) : command));
+    }
+
+    /** 闻到一股焦糊味 chooses none of an event's slots, and must not get the list again. */
+    private boolean isReportInstead(Command command) {
+        return command instanceof GeneralCommand.AnswerFeature answer
+                && !turn.isExact()
+                && answer.value().isEmpty()
+                && answer.question().isAboutActivity()
+                && !turn.startsReport()
+                && (said.isSureReport()
+                        || said.today().isPresent()
+                        || (said.mayBeReport() && turn.message().mayTellOfHarm()));
     }
 
     private Stream<Command> checked(GeneralCommand.AnswerFeature answer) {

@@ -51,7 +51,7 @@ public enum Rule implements Coded {
     QUESTIONS(Phase.SUBJECT, WORDS, turn -> turn.withDecision(QuestionRule.apply(turn))),
     UNKNOWN_TICKET(Phase.SUBJECT, MATTER_TEXT, WordingRules::new, WordingRules::unknownTicket),
     SUBJECT(Phase.SUBJECT, TEXT, turn -> turn.as(SubjectRule::new).apply()),
-    ANSWER_TO_ASSIGNEE(Phase.SUBJECT, ALL, AssigneesAnswer::new, AssigneesAnswer::apply),
+    ANSWER_TO_ASSIGNEE(Phase.SUBJECT, ALL, turn -> turn.as(AssigneesAnswer::new).apply()),
     PRIVATE_ADDITION(Phase.SUBJECT, MATTER_TEXT, PrivateAdditionRule::new, PrivateAdditionRule::apply),
     OPENING_WORDS(Phase.SUBJECT, TEXT, WordingRules::new, WordingRules::opening),
 

@@ -81,7 +81,7 @@ record TopicEvidence(Turn turn, Clause said, ChatQuestion asked) {
 
     /** Returns whether the words report something that a repairer must hear of, whatever is being discussed. */
     boolean isOtherProblem() {
-        if (!said.mayBeReport()) {
+        if (!said.mayBeReport() || new InvitationEvidence(said, asked).reportsNothing()) {
             return false;
         }
         TopicAnswer answer = new TopicAnswer(asked, said.text());

@@ -14,6 +14,8 @@ import org.bandeng.dialog.CorrectionParser;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
+import org.bandeng.interpreter.command.JobText;
+import org.bandeng.nlu.JobNews;
 
 /** Finds the jobs that a colleague's words name by their number, their place or their thing. */
 public record JobNames(Situation situation, Message message) {
@@ -25,6 +27,8 @@ public record JobNames(Situation situation, Message message) {
 
     /** A number that stands by itself at either end of a message, as a ticket's does. */
     private static final Pattern OUTER_NUMBER = Pattern.compile("^[0-9]{4,7}(?=\\s)|(?<=\\s)[0-9]{4,7}$");
+
+    private static final Pattern FIRST_NUMBER = Pattern.compile("^[0-9]{4,7}(?![0-9元块年.])");
 
     /** A number comes before a place, and a place before a thing. Only an assignee's jobs are named by these. */
     public List<KnownTicket> in(String words, List<KnownTicket> tickets) {
@@ -91,6 +95,23 @@ public record JobNames(Situation situation, Message message) {
                 .filter(job ->
                         byCharacter.contains(job) || !in(words, List.of(job)).isEmpty())
                 .toList();
+    }
+
+    /** Returns the number with which the message begins, if it is neither that of a job of the sender, nor a door, nor a price. */
+    public Optional<String> otherJobFirst() {
+        JobText text = JobText.among(situation.jobs(), message.text());
+        return FIRST_NUMBER
+                .matcher(message.text().strip())
+                .results()
+                .map(MatchResult::group)
+                .filter(number -> situation.jobs().stream()
+                        .noneMatch(job ->
+                                message.text().contains(job.number()) || (job.place() + job.words()).contains(number)))
+                .filter(number -> text.news() != JobNews.QUOTE
+                        || text.amount()
+                                .filter(sum -> sum.toString().equals(number))
+                                .isEmpty())
+                .findFirst();
     }
 
     /** Returns a number that names none of the sender's jobs. Words about one that has gone must not reach the resident of another. */

@@ -25,6 +25,10 @@ public enum Recognizer implements Coded {
 
     /** While somebody takes minutes, every message is an entry. */
     DICTATION(heard -> exact(heard.dictated())),
+    /** A repairer makes a choice under his note, or names an amount. */
+    JOB_CHOICE(heard -> heard.situation().sender().staff()
+            ? exact(new JobChoiceReader(heard.situation(), heard.message()).read())
+            : List.of()),
     /** A colleague gives an exact command about a job, such as 接单 1013. */
     JOB(heard -> exact(WorkCommandReader.read(heard.message(), heard.situation()))),
     /** A tap that nothing has taken is outdated. A caption such as 满意 or 是 then answers no other question. */

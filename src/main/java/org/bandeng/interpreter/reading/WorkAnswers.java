@@ -18,6 +18,7 @@ import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.JobSteps;
+import org.bandeng.interpreter.command.JobText;
 import org.bandeng.interpreter.command.ToResident;
 
 /** Reads the answer to a question of the script {@code work}, which would take any words as they are. */
@@ -92,7 +93,11 @@ record WorkAnswers(Situation situation, Message message, OpenQuestion.OfDialog a
             return Optional.of(new GeneralCommand.Work(JobSteps.ASIDE, job.number(), message.text(), true));
         }
         // The rule for jobs asks about a resolution that is not certain.
-        return words.hasAside() || words.probability("note"::equals) >= Thresholds.SURE
+        JobText text = JobText.about(job.number(), job.place(), message.text());
+        return words.hasAside()
+                        || !text.asMessage().equals(text.text())
+                        || text.paid().isPresent()
+                        || words.probability("note"::equals) >= Thresholds.SURE
                 ? Optional.of(new GeneralCommand.Work(JobSteps.RESOLVE, job.number(), message.text(), false))
                 : Optional.empty();
     }

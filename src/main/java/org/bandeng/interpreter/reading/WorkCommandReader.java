@@ -33,7 +33,7 @@ final class WorkCommandReader {
 
     /** Command words that residents do not use with another meaning. */
     private static final Set<String> UNAMBIGUOUS_WORDS =
-            Set.of("我的任务", "待办", "我的单", "接单", "退回", "退单", "转派", "转单", "写进展", "等居民", "等配件", "等别的单位", "办结");
+            Set.of("我的任务", "待办", "我的单", "接单", "退回", "退单", "转派", "转单", "写进展", "等居民", "等配件", "等别的单位", "等厂家", "办结");
 
     /**
      * Matches 办结; 办结 1013 换了灯泡; 办结，换了灯泡. A number with a unit is not a ticket number. Ticket numbers have at least four
@@ -63,6 +63,7 @@ final class WorkCommandReader {
         add.accept("wait-resident", List.of("等居民"));
         add.accept("wait-parts", List.of("等配件"));
         add.accept("wait-office", List.of("等别的单位", "等单位"));
+        add.accept(JobSteps.WAIT_CONTRACTOR, List.of("等厂家"));
         add.accept("resolve", List.of("办结", "办好了", "完成", "修好了"));
         add.accept("explain", List.of("办不了", "不能办"));
         return actions;
@@ -132,7 +133,10 @@ final class WorkCommandReader {
         boolean certain = UNAMBIGUOUS_WORDS.contains(typed.group("word"));
         String words = Objects.requireNonNullElse(typed.group("words"), "").strip();
         // The model finds the job that a bare 修好了 means, and the bot then asks once.
-        if (!certain && action.equals(JobSteps.RESOLVE)) {
+        // It also finds the one of several jobs that waits for a contractor, which the script cannot ask about.
+        if ((!certain && action.equals(JobSteps.RESOLVE))
+                || (action.equals(JobSteps.WAIT_CONTRACTOR)
+                        && situation.jobs().stream().filter(KnownTicket::isOpen).count() > 1)) {
             return Optional.empty();
         }
         // 办不了 may also answer a question, and 开始 may begin any sentence.

@@ -20,6 +20,7 @@ import org.bandeng.ticket.TriageService;
 import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.chat.WebRepairs;
 import org.bandeng.ticket.chat.WebReports;
+import org.bandeng.ticket.price.PriceRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.Resource;
@@ -63,6 +64,7 @@ class ResidentTicketController {
     private final PictureUploadService pictures;
     private final ParticipationService participation;
     private final PlaceRepository places;
+    private final PriceRepository prices;
     private final SubscriptionOffer subscriptions;
 
     @ModelAttribute("subscribable")
@@ -113,6 +115,7 @@ class ResidentTicketController {
                 .map(sheet -> {
                     model.addAttribute("sheet", sheet);
                     model.addAttribute("replies", replies.of(sheet.ticket()));
+                    model.addAttribute("price", prices.of(sheet.ticket().id()));
                     model.addAttribute("repairable", WebRepairs.isRepairable(sheet.ticket()));
 
                     model.addAttribute("token", token);
@@ -154,6 +157,12 @@ class ResidentTicketController {
                 (ticket, remark) -> score == null || score < 1 || score > 5
                         ? Mono.just("no-mark")
                         : changes.rate(ticket, score, remark, mark.version()));
+    }
+
+    /** The address names the quote's version, so that a page left open cannot accept a later price. */
+    @PostMapping("/r/t/{token}/quote/{version}/{answer:accept|decline}")
+    Mono<String> answerQuote(@PathVariable String token, @PathVariable int version, @PathVariable String answer) {
+        return changeTicket(token, ticket -> changes.answerQuote(ticket, version, answer.equals("accept")));
     }
 
     @PostMapping("/r/t/{token}/check/fine")

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
+import org.bandeng.chinese.Amount;
 import org.bandeng.community.Grid;
 import org.bandeng.community.ParkingDetails;
 import org.bandeng.community.PhoneContacts;
@@ -34,6 +35,9 @@ import org.bandeng.ticket.TicketId;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.appointment.Appointment;
+import org.bandeng.ticket.price.Price;
+import org.bandeng.ticket.price.PriceRepository;
+import org.bandeng.ticket.price.Quote;
 import org.bandeng.ticket.search.TicketQueries;
 import org.bandeng.ticket.survey.Ratings;
 import org.bandeng.ticket.survey.SurveyService;
@@ -84,13 +88,18 @@ class TicketExportController {
             "charger",
             "resolvers",
             "gist",
-            "discarded");
+            "discarded",
+            "quote",
+            "quote-subject",
+            "quote-answer",
+            "payment");
 
     private final TicketQueries lists;
     private final AccessService access;
     private final PlaceRepository places;
     private final SurveyService surveys;
     private final TicketGists gists;
+    private final PriceRepository prices;
     private final TicketRepository tickets;
     private final StaffRepository staff;
     private final PhoneContacts contacts;
@@ -153,7 +162,8 @@ class TicketExportController {
             Map<ResidentId, String> reporters,
             Map<TicketId, Ratings> ratings,
             Map<TicketId, TicketQueries.Details> details,
-            Set<TicketId> discarded) {}
+            Set<TicketId> discarded,
+            Map<TicketId, Price> prices) {}
 
     private Mono<Related> lookUp(List<Ticket> batch, TicketVisibility visibility) {
         List<ResidentId> residents = batch.stream().map(Ticket::resident).toList();
@@ -166,9 +176,13 @@ class TicketExportController {
                 .flatMap(reporters -> surveys.ratingsOf(batch)
                         .flatMap(ratings -> lists.details(batch)
                                 .collectMap(TicketQueries.Details::id)
-                                .zipWith(
-                                        tickets.discardedAmong(batch),
-                                        (details, discarded) -> new Related(reporters, ratings, details, discarded))));
+                                .flatMap(details -> tickets.discardedAmong(batch)
+                                        .zipWith(
+                                                prices.of(batch.stream()
+                                                        .map(Ticket::id)
+                                                        .toList()),
+                                                (discarded, priced) ->
+                                                        new Related(reporters, ratings, details, discarded, priced)))));
     }
 
     private Mono<Map<ResidentId, String>> namesOf(List<ResidentId> residents, TicketVisibility visibility) {
@@ -198,6 +212,8 @@ class TicketExportController {
                 .map(Grid::fullName)
                 .orElse("");
         ParkingDetails parking = visibility.mask(ticket).parking();
+        Price price = visibility.mask(ticket, related.prices.getOrDefault(ticket.id(), Price.NONE));
+        Optional<Quote> quote = Optional.ofNullable(price.quote());
         return Stream.of(
                 ticket.urgent() ? message("inbox.urgent", locale) : "",
                 visibility.mayWorkOn(ticket) ? reporter : "",
@@ -222,7 +238,16 @@ class TicketExportController {
                                         .orElse("") + " " + rating.score())
                         .collect(Collectors.joining("、")),
                 gists.of(visibility.mask(ticket)),
-                related.discarded.contains(ticket.id()) ? message("export.discarded", locale) : "");
+                related.discarded.contains(ticket.id()) ? message("export.discarded", locale) : "",
+                yuan(quote.map(Quote::amount).orElse(null)),
+                quote.map(Quote::subject).orElse(""),
+                quote.map(each -> message("price.status." + each.status().code(), locale))
+                        .orElse(""),
+                yuan(price.paid()));
+    }
+
+    private static Object yuan(@Nullable Amount amount) {
+        return amount == null ? "" : amount.yuan();
     }
 
     private List<Object> row(Ticket ticket, Map<StaffId, String> names, Map<TicketId, Ratings> marks, Locale locale) {

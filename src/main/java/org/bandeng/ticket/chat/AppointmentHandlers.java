@@ -1,6 +1,7 @@
 package org.bandeng.ticket.chat;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import lombok.RequiredArgsConstructor;
@@ -45,6 +46,7 @@ class AppointmentHandlers implements CommandHandlers {
     private final AppointmentService appointments;
     private final ColleagueWords colleagueWords;
     private final AppointmentReplies replies;
+    private final AskedHours hours;
     private final TicketRepository tickets;
     private final TicketService ticketService;
     private final Attachments attachments;
@@ -79,6 +81,13 @@ class AppointmentHandlers implements CommandHandlers {
                 .text()
                 .replaceFirst("^" + ticket.number() + "(?![0-9])", "")
                 .strip();
+        return (actor.staff() == null
+                        ? Mono.<String>empty()
+                        : hours.answer(command, ticket, actor, words).map(notifications::text))
+                .switchIfEmpty(Mono.defer(() -> takeStep(command, ticket, actor, words, context)));
+    }
+
+    private Mono<String> takeStep(Schedule command, Ticket ticket, Actor actor, String words, MessageContext context) {
         return (actor.staff() == null ? Mono.just(words) : colleagueWords.forResident(words, ticket, actor, context))
                 .singleOptional()
                 .flatMap(meant -> meant.isPresent()
@@ -118,7 +127,12 @@ class AppointmentHandlers implements CommandHandlers {
                     .flatMap(result -> replies.after(result, actor));
         }
         if (command.step() == Schedule.Step.ASK) {
-            return (words.length() > LONGEST_BARE_QUESTION ? passOn(ticket, actor, words) : Mono.<Void>empty())
+            // Only the assignee knows the hour of a visit that is agreed for a morning.
+            boolean vague = ticket.comingVisit(clock.instant())
+                            .filter(visit -> visit.end().isAfter(visit.start().plus(Duration.ofHours(1))))
+                            .isPresent()
+                    && actor.staff() == null;
+            return (words.length() > LONGEST_BARE_QUESTION || vague ? passOn(ticket, actor, words) : Mono.<Void>empty())
                     .thenReturn(replies.standing(ticket));
         }
         if (command.step() == Schedule.Step.CANCEL) {

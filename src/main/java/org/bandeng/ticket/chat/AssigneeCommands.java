@@ -205,6 +205,7 @@ class AssigneeCommands {
             case "wait-resident" -> hold(ticket, holdCommand(work, who, OnHold.Reason.RESIDENT, context));
             case "wait-parts" -> hold(ticket, holdCommand(work, who, OnHold.Reason.PARTS, context));
             case "wait-office" -> hold(ticket, holdCommand(work, who, OnHold.Reason.OFFICE, context));
+            case JobSteps.WAIT_CONTRACTOR -> hold(ticket, holdCommand(work, who, OnHold.Reason.CONTRACTOR, context));
             case "note" -> change(ticket, TicketCommand.of(TicketAction.NOTE, who, work.note()));
             case DialogAction.Work.INTERNAL_NOTE -> colleagueWords.note(work.note(), ticket, who);
             case "tell-resident" -> colleagueWords.send(work.note(), ticket, who);

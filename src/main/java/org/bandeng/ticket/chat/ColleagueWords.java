@@ -2,9 +2,11 @@ package org.bandeng.ticket.chat;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Clauses;
 import org.bandeng.chinese.Markup;
@@ -16,7 +18,10 @@ import org.bandeng.conversation.command.ChatFeature;
 import org.bandeng.conversation.history.Transcript;
 import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.QuestionForms;
+import org.bandeng.interpreter.Subject;
+import org.bandeng.interpreter.command.JobText;
 import org.bandeng.interpreter.command.ToResident;
+import org.bandeng.nlu.time.VisitTimeReader;
 import org.bandeng.notification.Notice;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
@@ -53,7 +58,10 @@ class ColleagueWords implements ChatFeature {
     Mono<String> forResident(String words, Ticket ticket, Actor author, MessageContext context) {
         // The answer to 是谁家的狗 tells of a neighbour, so such words and confidential tickets always need the tap.
         boolean confidential = Confidentiality.of(context.release().scripts()).covers(ticket);
-        boolean mayAnswer = !confidential && !QuestionForms.isQuestion(words) && ToResident.isImpersonal(words);
+        boolean mayAnswer = !confidential
+                && onlyAnswers(words)
+                && !QuestionForms.isQuestion(words)
+                && ToResident.isImpersonal(words);
         return Mono.justOrEmpty(ToResident.wordsOf(words))
                 // A second clause may be an aside: 告诉住户我明天去，别说是老王家的.
                 .filter(meant -> !confidential || Clauses.of(meant).size() == 1)
@@ -61,15 +69,39 @@ class ColleagueWords implements ChatFeature {
                 .filter(meant -> !ToResident.asksForSecrecy(meant) && !ticket.isHandedOver());
     }
 
-    /** Whether the last that anybody has said or done on the ticket is the reporter's question to this assignee. */
+    /**
+     * No clause may resemble shop talk. That often follows the answer, as in 不一样，库底子凑合贴, so a further clause must also speak
+     * of 我 or 您, or name a time.
+     */
+    private boolean onlyAnswers(String words) {
+        List<String> clauses = Clauses.of(words);
+        return clauses.stream().allMatch(clause -> JobText.about("", "", clause).isPlainAnswer())
+                && clauses.stream()
+                        .skip(1)
+                        .allMatch(clause -> Stream.of("我", "您", "你").anyMatch(clause::contains) || namesTime(clause));
+    }
+
+    private boolean namesTime(String clause) {
+        // A bare hour is read only with a day, and any will do.
+        LocalDateTime now = LocalDateTime.now(clock);
+        return VisitTimeReader.read(now, clause, now.plusDays(1)).isPresent();
+    }
+
     private Mono<Boolean> isAsked(Ticket ticket, Actor assignee) {
+        return questionTo(assignee, ticket)
+                .any(question -> question.at().plus(KnownTicket.ONE_TALK).isAfter(clock.instant()));
+    }
+
+    /** Returns the reporter's questions to this assignee, after which nobody else has said or done anything on the ticket. */
+    Flux<TicketEvent> questionTo(Actor assignee, Ticket ticket) {
         return tickets.history(ticket)
                 .filter(event -> event.actor().kind() != Actor.Kind.SYSTEM)
-                .takeLast(1)
-                .any(last -> last.actor().kind() == Actor.Kind.RESIDENT
-                        && Objects.equals(last.ticket().assignee(), assignee.staff())
-                        && last.at().plus(KnownTicket.ONE_TALK).isAfter(clock.instant())
-                        && asks(last));
+                .collectList()
+                .flatMapIterable(List::reversed)
+                .takeWhile(event -> event.actor().kind() == Actor.Kind.RESIDENT)
+                .filter(event -> Objects.equals(event.ticket().assignee(), assignee.staff())
+                        && event.at().plus(Subject.OURS).isAfter(clock.instant())
+                        && asks(event));
     }
 
     /** A proposed time counts as the question whether it suits. */
@@ -149,7 +181,7 @@ class ColleagueWords implements ChatFeature {
     }
 
     /** Without the whole reference, these are the notes that the colleague has just written. */
-    private Flux<TicketEvent> findNotes(String reference, StaffMember member) {
+    Flux<TicketEvent> findNotes(String reference, StaffMember member) {
         Flux<Ticket> jobs = reference.isEmpty()
                 ? tickets.assignedTo(member.id())
                 : Mono.justOrEmpty(TicketNumber.parse(reference.split("-", -1)[0]))
@@ -170,6 +202,14 @@ class ColleagueWords implements ChatFeature {
                         : note.at().isAfter(recently))
                 .collectList()
                 .flatMapIterable(all -> all);
+    }
+
+    /** Sends words that he has chosen to pass on, unless they are the last that the resident was sent. */
+    Mono<Ticket> sendOnce(String words, Ticket ticket, Actor author) {
+        return tickets.history(ticket)
+                .takeLast(1)
+                .any(last -> last.cause() == ChangeReason.MESSAGE && last.note().equals(words))
+                .flatMap(sent -> sent ? Mono.just(ticket) : send(words, ticket, author));
     }
 
     private Mono<Boolean> wasSent(TicketEvent note) {

@@ -34,6 +34,7 @@ import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TriageService;
 import org.bandeng.ticket.appointment.Appointment;
 import org.bandeng.ticket.appointment.Proposal;
+import org.bandeng.ticket.price.PriceRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -53,7 +54,8 @@ class KnownTickets implements TicketSource, ArrivalSource {
     private static final Duration CORRECTION_WINDOW = Duration.ofHours(1);
 
     /** Selects the tickets of {@code who}. A survey, a proposal or an offer counts from its arrival. The offsets keep each part a lookup by index. */
-    private static final String KNOWN = """
+    private static final String KNOWN =
+            """
             select t.*, k.assigned,
                    greatest(t.opened_at, (select max(m.created_at) from message m left join delivery d on d.message_id = m.id
                        where m.resident_id = who.sender_id and m.ticket_id = t.id and m.kind <> 'report'
@@ -74,6 +76,9 @@ class KnownTickets implements TicketSource, ArrivalSource {
                        select not %3$s from message m join delivery d on d.message_id = m.id
                        where m.ticket_id = t.id and m.resident_id = who.sender_id and m.notice = 'work-offered'
                        order by m.id desc limit 1), false) as offer_waits,
+                exists (select 1 from ticket_price p where p.ticket_id = t.id and %4$s and not exists (
+                    select 1 from message m join delivery d on d.message_id = m.id where m.ticket_id = t.id
+                    and m.facts ->> 'wording' = 'quote' and d.status in ('pending', 'held'))) as quoted,
                    coalesce((select case when m.direction = 'in' or m.reply_to is not null then 'THEIRS'
                            when not (d.status is null or %3$s) or exists (
                                      select 1 from message later
@@ -107,7 +112,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
                     case when (array_agg(score order by id desc))[1] is not null then max(answered_at) end as rated_at,
                     count(declined_at) > 0 as declined
                  from survey where ticket_id = t.id and resident_id = who.sender_id) surveys
-            where who.tickets or who.staff order by t.id desc offset 0""".formatted(MAX_TICKETS, StoredTicket.SELECT, Outbox.ARRIVED);
+            where who.tickets or who.staff order by t.id desc offset 0""".formatted(MAX_TICKETS, StoredTicket.SELECT, Outbox.ARRIVED, PriceRepository.IS_OPEN);
 
     private static final Read<Arrival.Key, Found> SITUATION = new Read<>(
             Arrival.Key.class,
@@ -233,6 +238,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
             boolean justProposed,
             boolean proposalArrived,
             boolean offerWaits,
+            boolean quoted,
             String lastWord) {
 
         /** A resolved job can be talked about, and taken back, for the rest of the conversation. */
@@ -270,7 +276,8 @@ class KnownTickets implements TicketSource, ArrivalSource {
                     false,
                     ticket.labels().priority() == Labels.Priority.TODAY,
                     ticket.company() != null,
-                    KnownTicket.LastWord.valueOf(lastWord));
+                    KnownTicket.LastWord.valueOf(lastWord),
+                    own && !assigned && quoted);
         }
 
         /** Once a reopened ticket is being worked on, a bare number more likely answers its assignee. */

@@ -14,6 +14,7 @@ import org.bandeng.conversation.inbound.InboundMessage;
 import org.bandeng.dialog.DialogAction;
 import org.bandeng.dialog.RatingParser;
 import org.bandeng.interpreter.command.GeneralCommand.TapRating;
+import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketNumber;
 import org.bandeng.ticket.survey.SurveyService;
 import org.springframework.stereotype.Component;
@@ -31,6 +32,7 @@ class ResidentActions {
     private final StaffWaits waits;
     private final MoveAwayService moves;
     private final SurveyService surveys;
+    private final TicketChanges changes;
 
     Mono<Void> saveContact(DialogAction.SaveContact contact, MessageContext context) {
         String name = Excerpt.start(Markup.strip(contact.name()).strip(), MAX_NAME_LENGTH);
@@ -40,6 +42,10 @@ class ResidentActions {
                         context.resident().id(),
                         name.isEmpty() ? known.name() : name,
                         phone.isEmpty() ? known.phone() : phone));
+    }
+
+    Mono<?> handOver(DialogAction.HandOver action, MessageContext context) {
+        return action.mayBeChatter() ? residents.passOn(context.sender()) : residents.handOver(context.sender());
     }
 
     /** Calling the bot takes no unanswered words out of the queue. */
@@ -53,7 +59,7 @@ class ResidentActions {
 
     /** Stores the home address if the place is in the directory. */
     Mono<Void> bindHome(DialogAction.BindHome bind, MessageContext context) {
-        return Mono.justOrEmpty(TicketActionExecutor.place(bind.place(), context))
+        return Mono.justOrEmpty(TicketLookup.place(bind.place(), context))
                 .flatMap(place -> residents.updateHome(
                         context.resident().id(), place.id(), roomIn(bind.placeText(), place.fullName())));
     }
@@ -87,12 +93,33 @@ class ResidentActions {
                 });
     }
 
+    Mono<Map<String, String>> retractRating(DialogAction.RetractRating action, MessageContext context) {
+        return changes.attempt(
+                action.ticket(),
+                "retracted",
+                context,
+                ticket -> surveys.retract(
+                                context.sender(),
+                                ticket.id(),
+                                versionSeen(context),
+                                action.withoutNew() ? "" : action.note())
+                        .flatMap(unrated -> action.withoutNew()
+                                ? leaveUnrated(unrated, action.note(), context)
+                                : Mono.just(unrated)));
+    }
+
+    private Mono<Ticket> leaveUnrated(Ticket ticket, String words, MessageContext context) {
+        return surveys.leaveUnrated(ticket)
+                .delayUntil(unrated ->
+                        RatingParser.onlyTakesBack(words) ? Mono.empty() : changes.addWords(unrated, words, context));
+    }
+
     private static Optional<TapRating> tappedRating(MessageContext context) {
         return TapRating.of(context.content() instanceof InboundMessage.Content.Text said ? said.choice() : "");
     }
 
     /** Returns the version of the ticket that a tapped button of a survey is about. Typed words are about the latest one. */
-    static int versionSeen(MessageContext context) {
+    private static int versionSeen(MessageContext context) {
         return tappedRating(context).map(TapRating::version).orElse(SurveyService.LATEST_VERSION);
     }
 

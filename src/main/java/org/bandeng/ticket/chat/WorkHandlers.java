@@ -19,13 +19,13 @@ import org.bandeng.conversation.MessageContext;
 import org.bandeng.conversation.TurnResult;
 import org.bandeng.conversation.handler.CommandHandler;
 import org.bandeng.conversation.handler.CommandHandlers;
-import org.bandeng.conversation.state.StoredConversation;
 import org.bandeng.dialog.AnswerPatterns;
 import org.bandeng.dialog.Candidate;
 import org.bandeng.dialog.Input;
 import org.bandeng.dialog.NotificationTexts;
 import org.bandeng.interpreter.command.Command;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.JobChoice;
 import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
@@ -54,6 +54,18 @@ class WorkHandlers implements CommandHandlers {
             "resolve", Set.of(TicketAction.RESOLVE),
             "explain", Set.of(TicketAction.RESOLVE));
 
+    /** The script does not know these, and they come to it only if the job is not clearly the sender's. */
+    private static final Set<String> NOT_IN_SCRIPT = Set.of(
+            JobSteps.ASIDE,
+            JobSteps.CARD,
+            JobSteps.UNDO,
+            JobSteps.ESCALATE,
+            JobSteps.QUOTE,
+            JobSteps.PAID,
+            JobSteps.NOT_OURS,
+            JobSteps.FOR_OFFICE,
+            JobSteps.WAIT_CONTRACTOR);
+
     /** A picture sent within this time after acting on a ticket belongs to that ticket. */
     private static final Duration PHOTO_WINDOW = Duration.ofHours(1);
 
@@ -68,6 +80,9 @@ class WorkHandlers implements CommandHandlers {
     private final TicketViewers viewers;
     private final DialogRunner dialogs;
     private final JobReplies replies;
+    private final JobChoices choices;
+    private final PriceSteps priceSteps;
+    private final EarlierJobs earlierJobs;
     private final Colleagues colleagues;
 
     @Override
@@ -79,13 +94,90 @@ class WorkHandlers implements CommandHandlers {
     }
 
     private Mono<TurnResult> handle(GeneralCommand.Work work, MessageContext context) {
-        StoredConversation unasked =
-                context.isInAssigneeDialog() ? context.before().withoutTop() : context.before();
-        return staff.findByResident(context.sender())
-                .flatMap(member -> replies.take(work, member, context))
-                .map(parts -> TurnResult.silent(unasked).withParts(parts))
+        return staff.findByResident(context.sender()).flatMap(member -> switch (work.action()) {
+            case JobSteps.EARLIER_JOB -> earlierJobs.take(work.words(), member, context);
+            case JobSteps.CHOOSE_AGAIN -> chooseAgain(member, context);
+            default ->
+                JobChoice.ofAction(work.action())
+                        .map(choice -> choose(choice, work.words(), member, context))
+                        .orElseGet(() ->
+                                withReportedResult(work, member, context).flatMap(step -> take(step, member, context)));
+        });
+    }
+
+    private Mono<GeneralCommand.Work> withReportedResult(
+            GeneralCommand.Work work, StaffMember member, MessageContext context) {
+        return work.action().equals(JobSteps.RESOLVE) && work.words().isEmpty()
+                ? earlierJobs.confirmed(work.ticket(), member, context).defaultIfEmpty(work)
+                : Mono.just(work);
+    }
+
+    private Mono<TurnResult> take(GeneralCommand.Work work, StaffMember member, MessageContext context) {
+        return ownJob(work, member, context)
+                .map(job -> replies.take(
+                        new GeneralCommand.Work(
+                                work.action(),
+                                job.ticket().number().toString(),
+                                work.words(),
+                                work.certain(),
+                                work.told()),
+                        job))
+                .defaultIfEmpty(Mono.defer(() ->
+                        work.action().equals(JobSteps.RESOLVE) && !work.ticket().isEmpty()
+                                ? earlierJobs.takeResult(work, member, context)
+                                : Mono.empty()))
+                .flatMap(reply -> reply)
                 .switchIfEmpty(Mono.defer(() ->
-                        run(event(work, context).flatMap(event -> withAnswers(event, work)), context)));
+                        run(event(work, context).flatMap(event -> withAnswers(event, work)), context)))
+                .flatMap(result -> work.action().equals(JobSteps.RESOLVE)
+                        ? replies.find(work.ticket(), member, context)
+                                .flatMap(job -> priceSteps.afterResult(result, work.words(), job))
+                                .defaultIfEmpty(result)
+                        : Mono.just(result));
+    }
+
+    /** The script cannot ask which job waits for a contractor, so that step takes his only one. */
+    private Mono<Job> ownJob(GeneralCommand.Work work, StaffMember member, MessageContext context) {
+        Mono<String> number = work.ticket().isEmpty() && work.action().equals(JobSteps.WAIT_CONTRACTOR)
+                ? tickets.assignedTo(member.id())
+                        .collectList()
+                        .filter(held -> held.size() == 1)
+                        .map(held -> held.getFirst().number().toString())
+                : Mono.just(work.ticket());
+        return number.flatMap(each -> replies.find(each, member, context));
+    }
+
+    /** A typed choice without a note to act on is read as ordinary words. */
+    private Mono<TurnResult> choose(JobChoice choice, String reference, StaffMember member, MessageContext context) {
+        return choices.noteOf(reference, !JobChoices.AFTER_A_NOD.contains(choice), member, context)
+                .flatMap(note -> replies.find(note.ticket().number().toString(), member, context)
+                        .filter(job -> job.ticket().status().isOpen() || choice == JobChoice.TELL)
+                        .filterWhen(job -> reference.isEmpty()
+                                ? choices.mayBeTyped(choice, note, job)
+                                : choices.isCurrent(choice, note, job))
+                        .flatMap(job -> choices.stepOf(choice, note, job)
+                                .flatMap(step -> choice == JobChoice.DONE
+                                        ? resolve(step, note.note(), job)
+                                        : take(step, member, context))))
+                .switchIfEmpty(Mono.defer(() -> reference.isEmpty()
+                        ? Mono.empty()
+                        : dialogs.say(context, context.render("job-choice-outdated", Map.of()))));
+    }
+
+    private Mono<TurnResult> resolve(GeneralCommand.Work step, String note, Job job) {
+        return priceSteps
+                .beforeResult(note, job)
+                .singleOptional()
+                .flatMap(money -> take(step, job.member(), job.context())
+                        .map(result -> money.map(result::with).orElse(result)));
+    }
+
+    private Mono<TurnResult> chooseAgain(StaffMember member, MessageContext context) {
+        return choices.noteOf("", true, member, context)
+                .flatMap(note -> replies.find(note.ticket().number().toString(), member, context)
+                        .filter(job -> job.ticket().status().isOpen())
+                        .flatMap(job ->
+                                Mono.justOrEmpty(JobChoices.again(note, job)).map(job::reply)));
     }
 
     /** The script does not ask for what the words have said. After a confirmation, it asks for no days either. */
@@ -93,7 +185,7 @@ class WorkHandlers implements CommandHandlers {
         Map<String, String> known = new HashMap<>(event.known());
         if (JobSteps.HOLDS.contains(work.action())) {
             WaitingDays.in(work.words(), LocalDate.now(clock))
-                    .or(() -> Optional.of(WaitingDays.USUAL)
+                    .or(() -> Optional.of(replies.daysOf(work.words()))
                             .filter(any -> !work.told().isEmpty()))
                     .ifPresent(days -> known.put("days", String.valueOf(days)));
         }
@@ -115,9 +207,7 @@ class WorkHandlers implements CommandHandlers {
             return workedOn(context).map(fit -> oneOf(mayBeInPhoto(fit), "photo", "", context));
         }
         String note = work.told().isEmpty() ? meaningfulNote(work.action(), work.words(), context) : work.told();
-        if (List.of(JobSteps.ASIDE, JobSteps.CARD, JobSteps.UNDO, JobSteps.ESCALATE)
-                .contains(work.action())) {
-            // The script does not know these, and they come here only for somebody else's job.
+        if (NOT_IN_SCRIPT.contains(work.action())) {
             return Mono.just(event(variables(context, "list", work.ticket()), List.of()));
         }
         return staff.findByResident(context.sender())

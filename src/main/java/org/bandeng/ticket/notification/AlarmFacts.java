@@ -1,6 +1,5 @@
 package org.bandeng.ticket.notification;
 
-import java.time.Duration;
 import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.Excerpt;
@@ -8,15 +7,14 @@ import org.bandeng.community.Place;
 import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.emergency.EmergencyCards;
 import org.bandeng.nlu.danger.Hazard;
 import org.bandeng.notification.NoticeTemplates;
 import org.bandeng.publishing.PublishedDialogs;
+import org.bandeng.ticket.JobsInHand;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketRepository;
-import org.bandeng.ticket.TicketStatus;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.TriageService;
 import org.springframework.stereotype.Component;
@@ -32,11 +30,8 @@ class AlarmFacts {
 
     private static final int LATEST_TICKETS = 10;
 
-    /** For this long after a job's last change, its assignee may be there. */
-    private static final Duration AT_WORK = Duration.ofHours(2);
-
     private final TriageService triages;
-    private final StaffRepository staff;
+    private final JobsInHand jobs;
     private final ResidentRepository residents;
     private final TicketRepository tickets;
     private final PlaceRepository places;
@@ -85,7 +80,13 @@ class AlarmFacts {
                 && !dialogs.release().placeIn(ticket.summary(), directory).named();
         if (ticket.place() != null && !unnamed) {
             String place = said.isEmpty() ? directory.nameOf(ticket.place()) : said;
-            return sourceOfGuess(ticket, reader, directory)
+            return jobInHand(ticket, reader)
+                    .filter(job -> job.placeText().equals(ticket.placeText())
+                            && !dialogs.release()
+                                    .placeIn(ticket.summary(), directory)
+                                    .named())
+                    .map(_ -> "alarm-at-job")
+                    .switchIfEmpty(Mono.defer(() -> sourceOfGuess(ticket, reader, directory)))
                     .map(notice -> text(notice, place))
                     .defaultIfEmpty(place);
         }
@@ -124,19 +125,8 @@ class AlarmFacts {
                                 .map(latest -> "alarm-at-latest"));
     }
 
-    /** A colleague who smells gas in a flat is at their job. With several in hand, a guess could send help to the wrong door. */
     private Mono<Ticket> jobInHand(Ticket alarm, TicketVisibility reader) {
-        return staff.findByResident(alarm.resident())
-                .flatMapMany(writer -> tickets.assignedTo(writer.id()))
-                .filter(job -> job.place() != null
-                        && !job.id().equals(alarm.id())
-                        && !job.allows(TicketAction.ACCEPT)
-                        && job.status() != TicketStatus.WAITING
-                        && job.updatedAt().plus(AT_WORK).isAfter(alarm.openedAt()))
-                .collectList()
-                .filter(jobs -> jobs.size() == 1)
-                .map(jobs -> jobs.get(0))
-                .filter(job -> !reader.confidentiality().covers(job));
+        return jobs.of(alarm.resident(), alarm.openedAt(), reader.confidentiality());
     }
 
     /** The place of a confidential complaint would tell whom the writer has complained of. */

@@ -25,6 +25,7 @@ import org.bandeng.notification.OutboxRelay;
 import org.bandeng.notification.OutgoingMessage;
 import org.bandeng.notification.TicketDeliveries;
 import org.bandeng.notification.staff.StaffMessages;
+import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.ChangeRule;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
@@ -203,6 +204,14 @@ class AssigneeNotifications {
         TicketEvent event = change.event();
         Ticket ticket = change.after();
         String notice = change.toDispatchers();
+        if (event.cause() == ChangeReason.REPORTED_DONE) {
+            return Mono.justOrEmpty(ticket.assignee())
+                    .flatMap(staff::find)
+                    .flux()
+                    .switchIfEmpty(askedToAssign(change))
+                    .concatMap(holder -> pushes.sendAddition(holder, "work-reported-done", event, event.note()))
+                    .then();
+        }
         if (event.returnsToResolverOf(change.before())) {
             return askedToAssign(change)
                     .filter(member -> !member.id().equals(ticket.assignee()))

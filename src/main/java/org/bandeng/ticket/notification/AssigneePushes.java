@@ -303,6 +303,9 @@ class AssigneePushes {
                     ? List.of("accept")
                     : List.of();
         }
+        if (push.event.cause() == ChangeReason.REPORTED_DONE) {
+            return List.of("resolve");
+        }
         return switch (push.notice) {
             case UNASSIGNED, ALERTED -> List.of("accept", "hand-over");
             case OFFERED -> List.of("accept", "decline", "hand-over");

@@ -34,6 +34,7 @@ import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.chat.TicketFormatter;
 import org.bandeng.ticket.chat.TicketLinks;
 import org.bandeng.ticket.notification.NoticeValidity.Claim;
+import org.bandeng.ticket.price.PriceRepository;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -60,6 +61,7 @@ class OutdatedNotices implements TicketNoticeReview {
     private static final int LATEST_TICKETS = 12;
 
     private final TicketRepository tickets;
+    private final PriceRepository prices;
     private final StaffRepository staff;
     private final PlaceRepository places;
     private final TicketViewers viewers;
@@ -73,15 +75,27 @@ class OutdatedNotices implements TicketNoticeReview {
     public Mono<WaitingNotice> review(WaitingNotice notice) {
         return historySince(notice).filterWhen(any -> isStillHere(notice)).flatMap(history -> {
             NoticeValidity validity = validity(notice, history);
-            return Mono.just(notice)
-                    .filter(written -> !isErased(written) && validity.holds(written.name(), written.later()))
-                    .map(valid -> withoutPastLines(valid, validity))
-                    .switchIfEmpty(Mono.fromSupplier(() -> wordsIn(notice)))
+            return stillTrue(notice, validity)
                     .flatMap(valid -> asSeenBy(notice, validity.now())
                             .map(seen -> valid.updated(presentFacts(valid, validity.then(), seen)))
                             .defaultIfEmpty(valid))
                     .flatMap(valid -> withPresentAssignee(valid, validity.now()));
         });
+    }
+
+    /** A delayed quote is still sent if the reporter can answer it, even if the ticket no longer waits. */
+    private Mono<WaitingNotice> stillTrue(WaitingNotice notice, NoticeValidity validity) {
+        if (PriceNotifications.QUESTIONS.contains(notice.fact(NoticeTemplates.WORDING))) {
+            return prices.of(validity.now().id())
+                    .flatMap(price -> Mono.justOrEmpty(price.openQuote()))
+                    .filter(open -> open.amount().toString().equals(notice.fact("amount"))
+                            && open.subject().equals(notice.fact("text")))
+                    .map(_ -> notice);
+        }
+        return Mono.just(notice)
+                .filter(written -> !isErased(written) && validity.holds(written.name(), written.later()))
+                .map(valid -> withoutPastLines(valid, validity))
+                .switchIfEmpty(Mono.fromSupplier(() -> wordsIn(notice)));
     }
 
     /** An alert outlives a change of hands, and its reader must not count on somebody who no longer has the emergency. */

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.bandeng.interpreter.QuestionForms;
 import org.bandeng.interpreter.Subject;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
@@ -59,6 +60,11 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
                 && (cause == ChangeReason.AWAY || cause == ChangeReason.LEFT || cause == ChangeReason.RIGHTS_CHANGED);
     }
 
+    /** Returns whether {@link PriceNotifications} tells the reporter and the assignee, in place of the row's notices. */
+    boolean isAboutPrice() {
+        return event.cause() != null && event.cause().isAboutPrice();
+    }
+
     ChangeRule rule() {
         return ChangeRule.of(event.action(), event.cause());
     }
@@ -81,6 +87,7 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
 
     private String ownNoticeToReporters() {
         if ((event.isPrivate() && rule() != ChangeRule.PLACE_RENAMED)
+                || isAboutPrice()
                 || (isLeftToWarnings() && rule() != ChangeRule.RELOCATED)) {
             return "";
         }
@@ -88,8 +95,7 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
         return switch (rule()) {
             case OPENED, OPENED_WITHOUT_RULE -> when(event.actor().kind() == Actor.Kind.STAFF, notice);
             case DISPATCHED, GIVEN_BACK -> when(!opensTicket(event) && !keepsPromise(), dispatched());
-            case HELD ->
-                notice + "-" + Objects.requireNonNull(after().waiting()).what().code();
+            case HELD -> notice + "-" + awaited().code();
             case RELOCATED -> when(movesPlace(), notice);
             case NOTED, WRITTEN_TO -> when(!event.note().isEmpty(), notice);
             case RESOLVED -> after().outcome() == Resolution.EXPLAINED ? "explained" : notice;
@@ -98,6 +104,12 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
             case REMINDED -> reminder();
             default -> notice;
         };
+    }
+
+    /** Offices have chosen their templates by the notice's name, so a contractor shares that of parts. */
+    private OnHold.Reason awaited() {
+        OnHold.Reason what = Objects.requireNonNull(after().waiting()).what();
+        return what == OnHold.Reason.CONTRACTOR ? OnHold.Reason.PARTS : what;
     }
 
     /** Returns the notice of a new assignee or deadline that the event's own does not name, or an empty string. */
@@ -109,17 +121,20 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
         return isOfferedAnew() ? dispatched() : when(movesDeadline(), DEADLINE_CHANGED);
     }
 
-    /** Returns what neighbours hear in place of a message about the visit, which they may not read, or an empty string. */
+    /** Returns what neighbours hear in place of a message about the visit or the price, which they may not read, or an empty string. */
     String toFollowers() {
         return when(
-                rule() == ChangeRule.SCHEDULED,
-                isInterim(previous)
+                rule() == ChangeRule.SCHEDULED || (isAboutPrice() && event.cause() != ChangeReason.QUOTE_UNANSWERED),
+                isInterim(previous) && !(isAboutPrice() && after().waiting() != null)
                         ? ChangeRule.ACCEPTED.getReporterNotice()
                         : when(movesDeadline(), DEADLINE_CHANGED));
     }
 
     /** Returns the notices for the present assignee. */
     List<String> toAssignee() {
+        if (isAboutPrice()) {
+            return List.of();
+        }
         String notice = ownNoticeToAssignee();
         boolean said = notice.isEmpty()
                 ? rule() == ChangeRule.ACCEPTED
@@ -133,6 +148,8 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
         String notice = rule().getAssigneeNotice();
         return switch (rule()) {
             case RESTORED -> after().allows(ACCEPT) ? notice : "work-resumed";
+            // A colleague resumes in private only to replace the hold with another.
+            case RESUMED -> when(!isInterim(event) || event.actor().staff() == null, notice);
             case RELOCATED -> isOfferedAnew() ? AssigneePushes.OFFERED : when(movesPlace(), notice);
             case RECATEGORIZED -> when(after().status() == TicketStatus.DISPATCHED, AssigneePushes.OFFERED);
             case REMINDED -> when(after().status().isOpen(), notice);
@@ -146,16 +163,20 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
         return event.action() == TicketAction.JOIN && event.note().isBlank();
     }
 
-    /** People write sentence by sentence, and the assignee has few pushes. What matters for a visit is always pushed. */
+    /** People write sentence by sentence, and the assignee has few pushes. What matters for a visit is always pushed, and so is a question to somebody who has accepted. */
     private boolean continuesRun() {
         return Set.of(TicketAction.ADD, TicketAction.URGE, TicketAction.JOIN).contains(previous.action())
                 && previous.actor().equals(event.actor())
+                // The next words may take an answer to a quote back.
+                && previous.cause() != ChangeReason.QUOTE_ACCEPTED
+                && previous.cause() != ChangeReason.QUOTE_DECLINED
                 && !previous.at().plus(Subject.GAP).isBefore(event.at())
                 && !after().urgent()
                 && after().appointment() == null
                 && after().proposal() == null
                 && before().parking().equals(after().parking())
-                && !NUMBER.matcher(event.note()).find();
+                && !NUMBER.matcher(event.note()).find()
+                && !(after().status() != TicketStatus.DISPATCHED && QuestionForms.isQuestion(event.note()));
     }
 
     /** Returns the notice for the assignee before the event, or an empty string. Only an acceptance releases them from the job. */
@@ -196,10 +217,15 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
         return switch (rule()) {
             case ALARM_LOWERED -> AssigneePushes.NO_DANGER;
             case ACCEPTED -> when(unanswered && !isInterim(event), AssigneePushes.TAKEN);
-            case SCHEDULED -> when(after().urgent() && isInterim(previous), AssigneePushes.TAKEN);
+
             case RESOLVED, WITHDRAWN -> when(unanswered, AssigneePushes.WITHDRAWN);
             case MERGED -> when(unanswered, AssigneePushes.MERGED);
-            default -> "";
+            default ->
+                when(
+                        after().urgent()
+                                && isInterim(previous)
+                                && (rule() == ChangeRule.SCHEDULED || event.cause() == ChangeReason.QUOTED),
+                        AssigneePushes.TAKEN);
         };
     }
 
@@ -212,12 +238,13 @@ record TicketChange(TicketEvent previous, TicketEvent event) {
         return step.isPrivate() && (step.action() == ACCEPT || step.action() == TicketAction.RESUME);
     }
 
-    /** The messages about a visit name the deadline themselves. */
+    /** The messages about a visit or a quote name the deadline themselves. */
     private boolean goesOn() {
         return before().status().isOpen()
                 && after().status().isOpen()
                 && !isInterim(event)
-                && rule() != ChangeRule.SCHEDULED;
+                && rule() != ChangeRule.SCHEDULED
+                && (!isAboutPrice() || event.cause() == ChangeReason.QUOTE_UNANSWERED);
     }
 
     /** The reporters know the office and the hour. That a shift has begun is not worth one of WeChat's few messages. */

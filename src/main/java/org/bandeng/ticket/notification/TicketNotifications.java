@@ -32,6 +32,7 @@ import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.ChangeRule;
 import org.bandeng.ticket.Confidentiality;
+import org.bandeng.ticket.OnHold;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
@@ -76,6 +77,7 @@ class TicketNotifications {
     private final TicketFormatter formatter;
     private final TicketLinks links;
     private final PlaceRepository places;
+    private final PriceNotifications prices;
 
     Mono<Void> send(TicketChange change) {
         TicketEvent event = change.event();
@@ -182,13 +184,15 @@ class TicketNotifications {
                                 .flatMap(residents::find)
                                 .filter(resident -> !resident.isErased() && shouldNotify(resident, notice))
                                 .concatMap(resident -> places.directory()
-                                        .map(directory -> message(
-                                                ticket.asSeenBy(resident.id(), directory),
-                                                event,
-                                                notice,
-                                                name,
-                                                resident,
-                                                directory))
+                                        .zipWhen(
+                                                _ -> prices.forReader(event, resident),
+                                                (directory, shown) -> message(
+                                                        ticket.asSeenBy(resident.id(), directory),
+                                                        shown,
+                                                        notice,
+                                                        name,
+                                                        resident,
+                                                        directory))
                                         .flatMap(message -> outbox.put(
                                                 isRoutine(notice, event) ? message.keepingReserve() : message)))))
                 .then();
@@ -281,6 +285,10 @@ class TicketNotifications {
     private static String wording(String notice, TicketEvent event) {
         if (event.cause() == ChangeReason.CARRIED_ON) {
             return "carried-on";
+        }
+        OnHold hold = event.ticket().waiting();
+        if (notice.equals("waiting-parts") && hold != null && hold.what() == OnHold.Reason.CONTRACTOR) {
+            return "waiting-contractor";
         }
         if (repeats(event)) {
             return event.ticket().allows(TicketAction.ACCEPT) ? "still-unaccepted" : "still-unresolved";

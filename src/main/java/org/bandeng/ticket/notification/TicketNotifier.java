@@ -20,6 +20,7 @@ class TicketNotifier implements TicketListener {
     private final AssigneeNotifications staff;
     private final CompanyNotifications company;
     private final AppointmentNotifications visits;
+    private final PriceNotifications prices;
 
     @Override
     public Mono<Void> onEvent(Ticket ticket, TicketEvent event) {
@@ -29,6 +30,7 @@ class TicketNotifier implements TicketListener {
                 .delayUntil(reporters::send)
                 .delayUntil(staff::send)
                 .delayUntil(company::send)
+                .delayUntil(prices::send)
                 .flatMap(change -> visits.send(new VisitChange(change)));
     }
 

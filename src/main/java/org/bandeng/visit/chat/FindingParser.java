@@ -28,8 +28,10 @@ final class FindingParser {
     static final String ANY = "(?<words>(?=.{0,60}?(?:" + String.join("|", NOT_REACHED, NO_ANSWER, REACHED, SEEN) + ")|"
             + REMARK + "|" + QUALIFIED + ").{2,2000})";
 
+    private static final String WELL = "[挺很还]?好|正常|平安|不错|没(?:啥|什么)?(?:事|问题)";
     private static final String HARMLESS =
-            "(?:[\\p{P}\\s&&[^?？]]|本人|老(?:人家?|爷子|太太|头儿?)|大[爷妈娘]|爷爷|奶奶|阿姨|人|[他她我都也的了呢啊着]|刚刚?|已经|今天|电话|一切|身体|精神|[挺很还]?好|正常|平安|不错|没(?:啥|什么)?(?:事|问题)|放心|谢谢|不用担心|在家|出?去?(?:买菜|散步|遛弯)){0,30}";
+            "(?:[\\p{P}\\s&&[^?？]]|本人|老(?:人家?|爷子|太太|头儿?)|大[爷妈娘]|爷爷|奶奶|阿姨|人|[他她我都也的了呢啊着]|刚|已经|今天|电话|一切|身体|精神|" + WELL
+                    + "|放心|谢谢|不用担心|在家|出?去?(?:买菜|散步|遛弯)){0,30}";
     private static final String ACKNOWLEDGEMENT = "(?:[\\p{P}\\p{S}\\s]|[好行嗯哦的了啊吧哈你您我就]|(?i:ok)|收到|知道|明白|没问题|多?谢|辛苦|在吗"
             + "|[今明]天|[上中下]午|[早晚]上|下班后?|吃完饭|[一等待]会儿?|马上|现在|这就|[0-9一二两三四五六七八九十]点?半?|[过再]?去(?:看看|看一下)?(?![了过])){1,20}";
 
@@ -93,6 +95,16 @@ final class FindingParser {
                 .or(() -> well ? parse("见到人了，" + words) : Optional.empty())
                 .filter(finding -> finding.isGood() && (well || has(PERSON, words)));
     }
+    /** Whether a clause says that the person is well, and nothing else. */
+    static boolean saysWell(String clause) {
+        return has(WELL, clause) && besides(clause).matches(HARMLESS);
+    }
+
+    /** Whether a clause only says that the visitor has been there, or what the person is doing: 正包饺子呢. */
+    static boolean tellsOfDoing(String clause) {
+        return besides(clause).matches("我?刚?去过?了|" + HARMLESS + "(?:[正在].+)?");
+    }
+
     /** Empty if the words leave a doubt, such as 打通了她儿子的电话 or 刚才没人应，现在见到人了. */
     static Optional<Visit.Finding> parse(String words) {
         if (has(

@@ -18,8 +18,11 @@ import org.bandeng.dialog.Script;
  */
 record HomeFaults(String faults, String rest) {
 
+    /** These words take back some of the good news before them. */
+    static final Pattern RESERVATION = Pattern.compile("就是|只是|不过|但是?");
+
     private static final Pattern WHOSE =
-            Pattern.compile("^(?:就是|只是|不过|但是?|另外|还有|对了|顺便|[跟和]我说|说|老人家?|老太太|老爷子|大[爷妈]|阿姨|[他她]|家里|[家的])*+");
+            Pattern.compile("^(?:" + RESERVATION + "|另外|还有|对了|顺便|[跟和]我说|说|老人家?|老太太|老爷子|大[爷妈]|阿姨|[他她]|家里|[家的])*+");
 
     /** It belongs to the fault. Any other word in its clause may be a worry: 她自己修的时候闪了腰. */
     private static final Pattern WISH = Pattern.compile("(?:[想请找叫个人来]|师傅|麻烦)*+修(?:一下|一?修)?[吧吗]?");

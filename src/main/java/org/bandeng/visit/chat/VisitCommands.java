@@ -312,7 +312,7 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                         : service.report(recipient, visit.id(), finding, by))
                 .defaultIfEmpty(Notice.of("visit-fault")
                         .with("name", recipient.details().name()))
-                .delayUntil(reply -> service.passOn(recipient, words, by));
+                .delayUntil(reply -> service.passOn(recipient, "visit-fault-told", words, by));
     }
 
     private static String atHomeOf(Recipient recipient, String words, MessageContext context) {
@@ -370,7 +370,10 @@ class VisitCommands implements ChatFeature, ConfidentialSenders {
                     .thenReturn(Notice.of("visit-remark-whose")
                             .with("list", open.stream().map(Latest::name).toList()));
         }
-        return worry(open.get(0), words, bad ? finding : null, context);
+        Latest own = open.get(0);
+        return !bad && GoodNews.isLikely(words.replace(own.name(), ""), own.visit, context)
+                ? worries.askIfWell(own.recipient, own.visit, words, own.colleague)
+                : worry(own, words, bad ? finding : null, context);
     }
 
     /** Records the bad news and the words. A danger or a fault in them is then handled as a report at the recipient's home. */

@@ -43,6 +43,8 @@ class OpenApiDocumentTest {
             QueryWarning.class,
             TicketResource.class,
             TicketResource.Person.class,
+            TicketResource.Payment.class,
+            TicketResource.Quote.class,
             TicketResource.Rating.class,
             TicketResource.Reporter.class,
             ExternalNumber.class,

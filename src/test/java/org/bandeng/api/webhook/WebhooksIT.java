@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.bandeng.api.ApiClient;
+import org.bandeng.chinese.Amount;
 import org.bandeng.community.settings.StoredSettings;
 import org.bandeng.crypto.Encryption;
 import org.bandeng.support.Clerk;
@@ -28,8 +29,13 @@ import org.bandeng.support.Tags;
 import org.bandeng.support.TestEnvironment;
 import org.bandeng.support.TestProgram;
 import org.bandeng.support.TestTime;
+import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.TicketAction;
+import org.bandeng.ticket.TicketCommand;
 import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.TicketVisibility;
+import org.bandeng.ticket.price.PriceService;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterAll;
@@ -136,6 +142,29 @@ class WebhooksIT {
         await().until(() -> about(masked).size() >= 2);
         assertThat(about(elsewhere)).isEmpty();
         assertThat(about(masked).get(0).getBodyAsString()).contains("长椅").doesNotContain("13800138000");
+    }
+
+    @Test
+    void aPriceGoesOnlyWhereTheWordsGo() {
+        ConfidentialScript confidential = new ConfidentialScript(program);
+        try (confidential) {
+            assertThat(quoted("lighting", "楼道灯坏了")).contains("amount=45.67", "上门检查");
+            assertThat(quoted("noise", "楼上半夜拖桌子")).contains("quote=null").doesNotContain("amount", "上门检查");
+        }
+    }
+
+    private String quoted(String category, String words) {
+        TicketNumber number = TicketNumber.valueOf(opens(category, "7号楼1单元", words));
+        Actor clerk = Actor.staff(hotline.account().id());
+        program.bean(TicketService.class)
+                .change(number, TicketCommand.of(TicketAction.ACCEPT, clerk, ""))
+                .block();
+        return program.bean(PriceService.class)
+                .quote(number, clerk, new Amount(4567), "上门检查")
+                .flatMap(ticket ->
+                        program.bean(WebhookRelay.class).message(TicketVisibility.ALL, number, ticket.version()))
+                .block()
+                .toString();
     }
 
     @Test

@@ -41,7 +41,7 @@ class ParkingDetailsIT extends TownStories {
         assertThat(page("/inbox/tickets/" + number).select("#parking").text()).contains("甘D73K15", "D区61号");
         assertThat(clerk.get("/inbox/tickets.csv?q=73K15").body()).contains("车牌,车位,桩号", "甘D73K15,D区61号");
         assertThat(program.bean(TicketResourceMapper.class)
-                        .map(ticket(number), same -> same)
+                        .map(ticket(number), same -> same, (_, price) -> price)
                         .block()
                         .plate())
                 .isEqualTo("甘D73K15");

@@ -26,10 +26,13 @@ class StaffPushKindsTest {
         "work-estate-unknown", "work-estate-presumed", "work-estate-possible", "work-estate-own", "work-estate-other"
     };
 
-    /** A new kind of push needs a case in StaffPushesIT, JobTalkIT, NewsForStaffIT, BlockedCarIT, LeaveIT, WaitsIT, DangerQuestionIT, EstateAlarmsIT, TicketHoldersIT or DeliveredKnowledgeIT. */
+    private static final String[] ABOUT_A_QUOTE = {"work-quote-accepted", "work-quote-declined", "work-quote-unanswered"
+    };
+
+    /** A new kind of push needs a case in StaffPushesIT, JobTalkIT, JobChoicesIT, QuotesIT, NewsForStaffIT, BlockedCarIT, LeaveIT, WaitsIT, DangerQuestionIT, EstateAlarmsIT, TicketHoldersIT or DeliveredKnowledgeIT. */
     @Test
     void noKindOfPushIsLeftOut() {
-        assertThat(pushesBeside(ABOUT_A_VISIT, ABOUT_AN_ESTATE))
+        assertThat(pushesBeside(ABOUT_A_VISIT, ABOUT_AN_ESTATE, ABOUT_A_QUOTE))
                 .containsExactlyInAnyOrder(
                         "work-offered",
                         "work-reminder",
@@ -82,6 +85,7 @@ class StaffPushKindsTest {
                         "work-no-danger",
                         "work-referral-answered",
                         "work-referral-done",
+                        "work-reported-done",
                         "work-danger-unanswered",
                         "work-person-requested",
                         "work-voice");

@@ -48,7 +48,7 @@ class TrueRatingsIT extends TownStories {
                         first -> assertThat(first).contains("1 分", "赵师傅"));
         assertThat(clerk.get("/inbox/tickets.csv?view=all&text=" + leak).body()).contains("赵师傅 1、陈秀英 5");
         assertThat(program.bean(TicketResourceMapper.class)
-                        .map(ticket(leak), same -> same)
+                        .map(ticket(leak), same -> same, (_, price) -> price)
                         .block()
                         .ratedResolutions())
                 .map(rating -> rating.resolver().name() + rating.score())

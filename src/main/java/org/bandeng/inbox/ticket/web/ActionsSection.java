@@ -131,8 +131,9 @@ class ActionsSection implements TicketPageSection {
 
     private static List<String> actions(StaffUser user, Ticket ticket, TicketService.Outlook outlook) {
         return ManualActions.ALL.stream()
-                .filter(action ->
-                        ticket.allows(action) || (action == TicketAction.RESOLVE && ticket.allows(TicketAction.ACCEPT)))
+                .filter(action -> ticket.allows(action)
+                        || (action == TicketAction.RESOLVE && ticket.allows(TicketAction.ACCEPT))
+                        || (action == TicketAction.WAIT && ticket.waiting() != null && user.isDispatcher()))
                 .filter(action -> ManualActions.isPermitted(user.role(), user.id(), action, ticket))
                 .filter(action -> action != TicketAction.ESCALATE || outlook.escalatable())
                 .map(TicketAction::code)

@@ -8,6 +8,7 @@ import org.bandeng.account.StaffUser;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
@@ -46,6 +47,11 @@ class HistorySection implements TicketPageSection {
                 .addAttribute("assignee", names.mapNotNull(all -> all.get(ticket.assignee())))
                 .addAttribute("steps", history.zipWith(names, this::steps))
                 .addAttribute(
+                        "reportedDone",
+                        history.zipWith(names, (events, all) -> steps(reportsOfDone(events), all))
+                                .flatMapIterable(steps -> steps)
+                                .next())
+                .addAttribute(
                         "undo",
                         history.map(events -> UndoPolicy.undoableEvent(user, events, times.now())
                                 .map(event -> event.action().code())
@@ -64,7 +70,36 @@ class HistorySection implements TicketPageSection {
      * @param to the new assignee or office; empty if unchanged
      * @param until the end of the hold; empty for other events
      */
-    record Step(TicketEvent event, String who, String time, String to, String until) {}
+    record Step(TicketEvent event, String who, String time, String to, String until) {
+
+        /** Returns the message key of the row's heading. */
+        public String title() {
+            ChangeReason cause = event.cause();
+            if (cause != null && isAboutPrice()) {
+                return "cause." + cause.code();
+            }
+            if (event.isPrivate() && event.action() == TicketAction.NOTE) {
+                return "action.note";
+            }
+            return cause == ChangeReason.DISCARDED ? "action.discard" : "event." + event.type();
+        }
+
+        /** A quote, its answer and a payment are stored as private notes, but the reporter knows them. */
+        public boolean isAboutPrice() {
+            ChangeReason cause = event.cause();
+            return cause != null
+                    && cause.isAboutPrice()
+                    && (event.action() == TicketAction.NOTE || event.action() == TicketAction.ADD);
+        }
+    }
+
+    /** Returns what former assignees have reported done since the ticket last ended, the latest first. */
+    private static List<TicketEvent> reportsOfDone(List<TicketEvent> history) {
+        return history.reversed().stream()
+                .takeWhile(event -> event.ticket().status().isOpen())
+                .filter(event -> event.cause() == ChangeReason.REPORTED_DONE)
+                .toList();
+    }
 
     private Flux<Survey> ratings(Ticket ticket, TicketVisibility visibility) {
         return surveys.ofTicket(ticket.id())

@@ -118,9 +118,13 @@ class TicketActionController {
             // A note cannot conflict with another change, so it needs no version.
             case NOTE -> service.change(ticket.number(), command.inPrivate());
             case ACCEPT -> apply.apply(command.withAssignee(form.user().id()));
-            case WAIT ->
-                apply.apply(command.withWaitingFor(form.choice("waiting", OnHold.Reason.class))
-                        .withUntil(until(form)));
+            case WAIT -> {
+                TicketCommand hold = command.withWaitingFor(form.choice("waiting", OnHold.Reason.class))
+                        .withUntil(until(form));
+                yield ticket.waiting() != null && form.user().isDispatcher()
+                        ? ticketActions.extendHold(ticket.number(), form.number("version"), hold)
+                        : apply.apply(hold);
+            }
             case DISPATCH -> dispatch(ticket, command, form).flatMap(apply);
             default -> apply.apply(command);
         };
@@ -170,11 +174,15 @@ class TicketActionController {
                 : TicketCommand.explained(actor, reason.isEmpty() ? note : reason + "。" + note);
     }
 
-    /** Returns the end of work on the chosen day. Fails if that is in the past or beyond the longest allowed hold. */
+    /** Returns the end of work on the chosen day. Fails if that is in the past or beyond the longest hold, which only a dispatcher may exceed. */
     private Instant until(Form form) {
-        Instant until = OnHold.evening(form.parsed("until", LocalDate::parse), clock.getZone());
+        LocalDate day = form.parsed("until", LocalDate::parse);
+        Instant until = OnHold.evening(day, clock.getZone());
         Instant latest = clock.instant().plus(routing().longestWait().plusDays(1));
-        ValidationException.require(!until.isBefore(clock.instant()) && !until.isAfter(latest), "until", "");
+        boolean usual = !until.isAfter(latest);
+        boolean withinYear = !day.isAfter(LocalDate.now(clock).plusYears(1));
+        ValidationException.require(!until.isBefore(clock.instant()) && (usual || withinYear), "until", "");
+        ValidationException.require(usual || form.user().isDispatcher(), "until-dispatcher", "");
         return until;
     }
 

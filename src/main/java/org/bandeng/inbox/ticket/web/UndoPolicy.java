@@ -30,12 +30,20 @@ final class UndoPolicy {
 
     static Optional<TicketEvent> undoableEvent(StaffUser user, List<TicketEvent> history, Instant now) {
         return Optional.of(history)
-                .filter(events -> events.size() > 1)
+                .filter(events -> events.size() > 1 && !replacesHold(events))
                 .map(events -> events.get(events.size() - 1))
                 .filter(event -> (UNDOABLE_ACTIONS.contains(event.action()) || event.cause() == ChangeReason.DISCARDED)
                         && event.cause() != ChangeReason.UNDONE
                         && event.cause() != ChangeReason.NO_DANGER
                         && user.id().equals(event.actor().staff())
                         && event.at().plus(UNDO_WINDOW).isAfter(now));
+    }
+
+    /** Undoing a hold resumes the work, which would not bring back the hold that it has replaced. */
+    private static boolean replacesHold(List<TicketEvent> history) {
+        TicketEvent before = history.get(history.size() - 2);
+        return history.getLast().action() == TicketAction.WAIT
+                && before.action() == TicketAction.RESUME
+                && before.isPrivate();
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.chinese.Amount;
 import org.bandeng.chinese.Markup;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.StaffId;
@@ -36,6 +37,7 @@ import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.leave.LeaveService;
 import org.bandeng.ticket.parking.CarFinder;
 import org.bandeng.ticket.parking.MoveRequestService;
+import org.bandeng.ticket.price.PriceService;
 import org.bandeng.ticket.routing.Routing;
 import org.springframework.http.codec.multipart.FilePart;
 import org.springframework.stereotype.Service;
@@ -56,6 +58,7 @@ class JobActions {
     private final TicketService service;
     private final TicketRepository tickets;
     private final AppointmentService appointments;
+    private final PriceService priceService;
     private final LeaveService leaves;
     private final CarFinder cars;
     private final MoveRequestService moveRequests;
@@ -84,6 +87,10 @@ class JobActions {
         String sentence() {
             ValidationException.require(AnswerPatterns.isSentence(words()), "words", "words");
             return words();
+        }
+
+        Amount amount() {
+            return Amount.parse(field("amount")).orElseThrow(() -> new ValidationException("amount", "amount"));
         }
 
         Actor actor() {
@@ -120,11 +127,27 @@ class JobActions {
                 visit(request)
                         .map(result -> result.cause().code())
                         .switchIfEmpty(ValidationException.error("impossible"));
+            case "quote" -> quote(request).thenReturn("quoted");
+            case "payment" -> recordPayment(request).thenReturn("paid");
             case MOVE_CAR -> askOwner(request);
             case "away" -> goOnLeave(request).thenReturn("away");
             case "back" -> leaves.end(request.member, request.member.id()).thenReturn("back");
             default -> Mono.empty();
         };
+    }
+
+    /** A second tap on a slow network must not ask the resident twice. */
+    private Mono<Ticket> quote(Request request) {
+        Ticket ticket = request.ticket;
+        Amount amount = request.amount();
+        String subject = request.words();
+        return priceService.quote(ticket.number(), request.actor(), amount, subject);
+    }
+
+    /** A resolved job keeps its assignee when it becomes a complaint about his company, and a payment would write to the complainant. */
+    private Mono<Ticket> recordPayment(Request request) {
+        ValidationException.require(!request.ticket.aboutCompany(), "impossible", "");
+        return priceService.recordPayment(request.ticket.number(), request.actor(), request.amount());
     }
 
     private Mono<String> askOwner(Request request) {

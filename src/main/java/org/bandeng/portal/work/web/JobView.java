@@ -6,6 +6,7 @@ import org.bandeng.conversation.history.Attachments;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.parking.Car;
+import org.bandeng.ticket.price.Price;
 
 /**
  * A ticket as its assignee sees it on the phone.
@@ -25,7 +26,8 @@ record JobView(
         List<Attachments.Attachment> media,
         List<Remark> remarks,
         String clashes,
-        List<CarView> cars) {
+        List<CarView> cars,
+        Price price) {
 
     /**
      * What a row of the day's plan shows. A time is empty if there is none.
@@ -39,11 +41,27 @@ record JobView(
     /** A car whose owner they may ask to move it, with what the owner has answered. */
     record CarView(Car car, List<Remark> answers) {}
 
-    /** Somebody's words. The author is empty for a resident. */
-    record Remark(String author, String time, String text) {}
+    /**
+     * Somebody's words.
+     *
+     * @param author empty for a resident
+     * @param label the message key that says what kind of words they are; empty for ordinary ones
+     * @param standsOut whether they say why the job came to its assignee, or that it is done
+     */
+    record Remark(String author, String time, String text, String label, boolean standsOut) {
+
+        Remark(String author, String time, String text) {
+            this(author, time, text, "", false);
+        }
+    }
 
     public Ticket ticket() {
         return summary.ticket;
+    }
+
+    /** Returns whether a payment can be recorded, which is also possible after closing. A complaint has no price. */
+    public boolean offersPayment() {
+        return own && ticket().allows(TicketAction.NOTE) && !ticket().aboutCompany();
     }
 
     /** Returns whether the page offers an action, by its name in {@link TicketAction}. */

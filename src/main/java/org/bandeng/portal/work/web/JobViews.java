@@ -3,24 +3,16 @@ package org.bandeng.portal.work.web;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZonedDateTime;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.PhoneContacts;
 import org.bandeng.community.ResidentRepository;
-import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
-import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.history.Attachments;
 import org.bandeng.publishing.PublishedDialogs;
-import org.bandeng.ticket.Actor;
-import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Ticket;
-import org.bandeng.ticket.TicketAction;
-import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketVisibility;
 import org.bandeng.ticket.appointment.Appointment;
@@ -28,9 +20,10 @@ import org.bandeng.ticket.appointment.AppointmentChange;
 import org.bandeng.ticket.appointment.Proposal;
 import org.bandeng.ticket.appointment.VisitClashes;
 import org.bandeng.ticket.chat.TicketFormatter;
-import org.bandeng.ticket.notification.MergeNotifications;
 import org.bandeng.ticket.notification.TicketViewers;
 import org.bandeng.ticket.parking.CarFinder;
+import org.bandeng.ticket.price.Price;
+import org.bandeng.ticket.price.PriceRepository;
 import org.bandeng.ticket.routing.Routing;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
@@ -41,17 +34,7 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 class JobViews {
 
-    private static final int MOST_REMARKS = 8;
     private static final PhoneContacts.ContactDetails NO_CONTACT = new PhoneContacts.ContactDetails("", "");
-    private static final Set<TicketAction> WITH_WORDS = EnumSet.of(
-            TicketAction.ADD,
-            TicketAction.JOIN,
-            TicketAction.REOPEN,
-            TicketAction.URGE,
-            TicketAction.NOTE,
-            TicketAction.WAIT,
-            TicketAction.SCHEDULE,
-            TicketAction.RESOLVE);
 
     private final TicketRepository tickets;
     private final TicketViewers viewers;
@@ -59,7 +42,8 @@ class JobViews {
     private final Attachments attachments;
     private final ResidentRepository residents;
     private final PhoneContacts contacts;
-    private final StaffRepository staff;
+    private final JobRemarks remarks;
+    private final PriceRepository prices;
     private final VisitClashes clashes;
     private final CarFinder cars;
     private final PublishedDialogs dialogs;
@@ -87,9 +71,10 @@ class JobViews {
                                 .map(found ->
                                         !found.isErased() && !found.openId().isCaller()),
                         mediaOf(ticket, visibility).collectList(),
-                        visibility.mayWorkOn(ticket) ? remarksOf(ticket) : Mono.just(List.<JobView.Remark>of()),
+                        remarks.of(ticket, visibility),
                         clashes.of(ticket),
-                        carsOf(member, ticket)))
+                        carsOf(member, ticket),
+                        visibility.mayWorkOn(ticket) ? prices.of(ticket.id()) : Mono.just(Price.NONE)))
                 .map(found -> new JobView(
                         summary(ticket),
                         member.id().equals(ticket.assignee()),
@@ -99,17 +84,13 @@ class JobViews {
                         found.getT3(),
                         found.getT4(),
                         found.getT5(),
-                        found.getT6()));
+                        found.getT6(),
+                        found.getT7()));
     }
 
     private Mono<List<JobView.CarView>> carsOf(StaffMember member, Ticket ticket) {
         return cars.ofAssignee(member, ticket)
-                .concatMap(car -> tickets.history(ticket)
-                        .filter(car::isAnswer)
-                        .takeLast(MOST_REMARKS)
-                        .map(event -> remark(event, Map.of()))
-                        .collectList()
-                        .map(answers -> new JobView.CarView(car, answers)))
+                .concatMap(car -> remarks.answersOf(car, ticket).map(answers -> new JobView.CarView(car, answers)))
                 .collectList();
     }
 
@@ -128,45 +109,6 @@ class JobViews {
                         .filter(each -> !each.kind().equals("voice"))
                         .distinct(Attachments.Attachment::id)
                 : Flux.empty();
-    }
-
-    /** An outside party's answer is private, but an assignee without a login can read it only here. */
-    private Mono<List<JobView.Remark>> remarksOf(Ticket ticket) {
-        return staff.names()
-                .flatMap(names -> tickets.withDuplicates(ticket)
-                        .concatMap(each -> tickets.history(each)
-                                .filter(event -> !event.note().isBlank() && (isRemark(event) || isOutsideAnswer(event)))
-                                .takeLast(MOST_REMARKS)
-                                .map(event -> remark(event, names))
-                                .startWith(each.equals(ticket) ? List.of() : List.of(reportOf(each))))
-                        .collectList());
-    }
-
-    private JobView.Remark reportOf(Ticket duplicate) {
-        return new JobView.Remark(
-                "",
-                formatter.relativeTime(duplicate.openedAt()),
-                MergeNotifications.report(duplicate, dialogs.notices()));
-    }
-
-    private static boolean isRemark(TicketEvent event) {
-        return WITH_WORDS.contains(event.action())
-                && !event.isPrivate()
-                && event.actor().kind() != Actor.Kind.SYSTEM;
-    }
-
-    private static boolean isOutsideAnswer(TicketEvent event) {
-        return event.cause() == ChangeReason.REFERRAL_ANSWERED || event.cause() == ChangeReason.REFERRAL_DONE;
-    }
-
-    private JobView.Remark remark(TicketEvent event, Map<StaffId, String> names) {
-        String time = formatter.relativeTime(event.at());
-        if (isOutsideAnswer(event)) {
-            String[] partyAndWords = event.note().split("：", 2);
-            return new JobView.Remark(partyAndWords[0], time, partyAndWords[partyAndWords.length - 1]);
-        }
-        return new JobView.Remark(
-                Optional.ofNullable(event.actor().staff()).map(names::get).orElse(""), time, event.note());
     }
 
     private JobView.Summary summary(Ticket ticket) {

@@ -149,9 +149,9 @@ class TrueRecordsIT extends TownStories {
         List<String> lines =
                 clerk.get("/inbox/tickets.csv?view=all").body().lines().toList();
 
-        assertThat(lines.get(0)).endsWith(",评分对应的办理人,摘要,作废");
-        assertThat(lines).anyMatch(line -> line.startsWith(discarded + ",已撤回,") && line.endsWith(",楼道灯坏了,作废"));
-        assertThat(lines).anyMatch(line -> line.startsWith(withdrawn + ",已撤回,") && line.endsWith(",下水道堵了,"));
+        assertThat(lines.get(0)).endsWith(",评分对应的办理人,摘要,作废,报价（元）,报价内容,报价答复,收款（元）");
+        assertThat(lines).anyMatch(line -> line.startsWith(discarded + ",已撤回,") && line.endsWith(",楼道灯坏了,作废,,,,"));
+        assertThat(lines).anyMatch(line -> line.startsWith(withdrawn + ",已撤回,") && line.endsWith(",下水道堵了,,,,,"));
         assertThat(api.get("/tickets/" + discarded).body().toString())
                 .contains("\"status\":\"withdrawn\"", "\"gist\":\"楼道灯坏了\"", "\"discarded\":true");
         assertThat(api.get("/tickets/" + withdrawn).body().toString())

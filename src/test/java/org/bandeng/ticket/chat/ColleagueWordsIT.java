@@ -34,7 +34,10 @@ class ColleagueWordsIT extends TownStories {
     void freeWordsAreAnInternalNote(String report, String words, String secret) throws Exception {
         accepted(report);
 
-        assertThat(assignee.says(words)).contains("只有同事看得到", "转给居民").doesNotContain("的居民了");
+        assertThat(assignee.says(words))
+                .contains("只有同事看得到")
+                .containsAnyOf(">告诉住户<", ">转给居民<")
+                .doesNotContain("的居民了");
 
         assertThat(page("/inbox/tickets/" + job).text()).contains(secret);
         assertThat(toResident()).doesNotContain(secret);
@@ -59,7 +62,7 @@ class ColleagueWordsIT extends TownStories {
     @Test
     void aTapSendsItsOwnNoteOnce() {
         accepted(TAP);
-        String tap = found(assignee.says("先临时接了一下，能用"), "msgmenucontent=([^&]+)");
+        String tap = "转给居民" + found(assignee.says("先临时接了一下，能用"), "msgmenuid=([0-9-]+)");
         assignee.says("去看了，是他自己拧坏的");
         assertThat(convenor.says(tap)).contains("没有转成");
 
@@ -109,7 +112,10 @@ class ColleagueWordsIT extends TownStories {
         "换配件要多少钱？, 别跟她说，这个其实保修期内不该收钱",
         "需要我在家吗？, 这家人事儿特多，上次还赖账，先晾着",
         "师傅能带个新的阀芯来吗？, 她老公刚出狱，去的时候小心点",
-        "换配件要多少钱？, 别说是我讲的，外面买便宜一半"
+        "换配件要多少钱？, 别说是我讲的，外面买便宜一半",
+        "师傅能带个新的阀芯来吗？, 这活没油水",
+        "师傅，配件到了吗？, 问个没完",
+        "需要我在家吗？, 我还没睡醒"
     })
     void anAsideIsNoAnswer(String question, String aside) {
         accepted(TAP);
@@ -118,6 +124,29 @@ class ColleagueWordsIT extends TownStories {
         assertThat(assignee.says(aside)).contains("只有同事看得到");
 
         assertThat(toResident()).doesNotContain(aside);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"301那个先别用，我下午三点过去", "下午三点到，别碰它", "四点过去 窗户别推"})
+    void aWarningBesideAVisitReachesStaffAndCanBePassedOn(String words) {
+        accepted(TAP);
+
+        assertThat(assignee.says(words)).contains("点行不行", ">转给居民<", "也转给工作人员了");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"得楼上那家有人才能修", "楼上没人 进不去"})
+    void aWaitForANeighbourIsNoWaitForTheReporter(String words) {
+        accepted(TAP);
+
+        assertThat(assignee.says(words)).contains(">告诉住户<").doesNotContain("等居民");
+    }
+
+    @Test
+    void heReadsTheAdviceBeforeItIsSent() {
+        accepted(TAP);
+
+        assertThat(assignee.says("燃气的咱不能动 让他找燃气公司")).containsPattern("居民会看到“[^”]*请您找燃气公司”");
     }
 
     @Test

@@ -102,7 +102,7 @@ class JobTalkIT extends TownStories {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"电梯的我也弄不了，得叫电梯公司 / 是", "办不了 / 我修不了，得叫电梯公司来", "往上报"})
+    @ValueSource(strings = {"办不了 / 我修不了，得叫电梯公司来", "往上报"})
     void whatTheRepairerCannotMendGoesUpAndStaysOpen(String messages) {
         TicketNumber job = offered(auntLi, "5号楼1单元电梯按钮坏了");
 
@@ -110,6 +110,16 @@ class JobTalkIT extends TownStories {
 
         assertThat(ticket(job).status()).isEqualTo(TicketStatus.DISPATCHED);
         assertThat(ticket(job).level()).isEqualTo(Level.COMMUNITY);
+    }
+
+    @Test
+    void whatAContractorMustMendStaysHis() {
+        TicketNumber job = offered(auntLi, "5号楼1单元电梯按钮坏了");
+
+        assertThat(fitterZhao.says("电梯的我也弄不了，得叫电梯公司")).contains("等厂家", "还留在您手上");
+        fitterZhao.says("是");
+
+        assertThat(ticket(job).status()).isEqualTo(TicketStatus.WAITING);
     }
 
     @ParameterizedTest
@@ -199,7 +209,7 @@ class JobTalkIT extends TownStories {
     void aWarningReachesStaffAndClosesNothing(String warning) {
         TicketNumber job = offered(auntLi, TAP);
 
-        assertThat(fitterZhao.says(warning)).contains("也转给工作人员了", "转给居民").doesNotContain("要办结吗");
+        assertThat(fitterZhao.says(warning)).contains("也转给工作人员了", ">告诉住户<").doesNotContain("要办结吗");
 
         assertThat(ticket(job).status().isOpen()).isTrue();
         assertThat(toResident()).doesNotContain(warning);

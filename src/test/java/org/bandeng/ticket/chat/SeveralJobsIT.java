@@ -142,7 +142,7 @@ class SeveralJobsIT extends TownStories {
         closed(bikes);
         String words = "B12那个车查不到车主 外来的 贴了条 让业主先停B15";
 
-        assertThat(fitterZhao.says(words)).containsOnlyOnce(">转给居民<");
+        assertThat(fitterZhao.says(words)).containsOnlyOnce(">告诉住户<");
 
         assertThat(notesOf(bay)).containsExactly(words);
         assertThat(notesOf(bikes)).isEmpty();
@@ -153,7 +153,9 @@ class SeveralJobsIT extends TownStories {
         TicketNumber lamp = accepted(LAMP);
         TicketNumber tap = accepted(TAP);
 
-        assertThat(fitterZhao.says("水龙头那家人真难缠，声控灯是小孩砸坏的")).contains(">转给居民" + lamp + "<", ">转给居民" + tap + "<");
+        assertThat(fitterZhao.says("水龙头那家人真难缠，声控灯是小孩砸坏的"))
+                .contains("告诉住户&msgmenuid=" + lamp + "-", "告诉住户&msgmenuid=" + tap + "-");
+        fitterZhao.says("告诉住户");
 
         assertThat(fitterZhao.says("转给居民")).contains("没有转成");
         assertThat(program.rows("select 1 from ticket_event where cause = 'message'"))
@@ -189,7 +191,7 @@ class SeveralJobsIT extends TownStories {
         TicketNumber tap = accepted("1号楼4单元501马桶底座漏水");
         assertThat(fitterZhao.says("法兰圈坏了 换要80 业主嫌贵不修了 说自己找人")).contains("要按“办不了”结单");
         fitterZhao.says("不是");
-        assertThat(fitterZhao.says("这家人说话挺冲的")).contains("msgmenucontent=办不了&msgmenuid=" + tap);
+        assertThat(fitterZhao.says("他家电话多少")).contains("msgmenucontent=办不了&msgmenuid=" + tap);
 
         assertThat(fitterZhao.taps(tap.toString(), "办不了")).contains("为什么办不了");
 

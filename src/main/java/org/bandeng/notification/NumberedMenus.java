@@ -73,10 +73,10 @@ public class NumberedMenus {
         // A menu ends when its question is asked anew, even if the new one has not arrived.
         return sql.queryFirst(String.class, """
                         with last as (
-                            select m.id, m.ticket_id, m.notice, m.choices, d.numbered and m.question is null as numbered, coalesce(d.sent_at, m.created_at) as at
+                            select m.id, m.ticket_id, m.notice, m.choices, d.numbered and m.question is null as numbered, %2$s as at
                             from message m left join delivery d on d.message_id = m.id
                             where m.resident_id = $1 and (m.choices is not null or m.question ->> 'type' <> 'NONE')
-                                and (d.status is null or %s)
+                                and (d.status is null or %1$s)
                             order by at desc, m.id desc limit 1)
                         select choices from last where numbered and not ($3 and starts_with(choices, 'rate:')) and not exists (
                             select 1 from message next where next.resident_id = $1 and next.ticket_id = last.ticket_id and next.id > last.id
@@ -84,7 +84,7 @@ public class NumberedMenus {
                                     or starts_with(last.choices, 'rate:') and next.notice in ('resolved', 'explained')))
                             and not (($3 or starts_with(choices, 'rate:')) and exists (
                             select 1 from message said where said.resident_id = $1 and said.id <> $2 and said.created_at > last.at
-                                and said.author <> 'system' and said.kind not in ('report', 'event')))""".formatted(Outbox.ARRIVED), resident, messageId, asked)
+                                and said.author <> 'system' and said.kind not in ('report', 'event')))""".formatted(Outbox.ARRIVED, Outbox.ARRIVED_AT), resident, messageId, asked)
                 .flatMap(stored -> Mono.justOrEmpty(choiceAt(typed, stored)));
     }
 

@@ -39,6 +39,14 @@ public class Outbox {
     public static final String ARRIVED =
             "(d.status in ('sent', 'unconfirmed') or d.status = 'sending' and d.channel is not null)";
 
+    /**
+     * The SQL expression for the time when a message {@code m} with the delivery {@code d} reached its recipient. Without WeChat's
+     * answer it is the start of our call, because a held message may have been written long before.
+     */
+    public static final String ARRIVED_AT = """
+            coalesce(d.sent_at, (select max(started_at) from delivery_attempt
+                where message_id = d.message_id and d.status in ('sending', 'unconfirmed')), m.created_at)""";
+
     /** The problem of a message that was dropped, because it was no longer true. */
     public static final String OUTDATED = "it was outdated before it could be sent";
 

@@ -45,6 +45,30 @@ class DeliveredKnowledgeIT extends LampStories {
         assertThat(score()).hasToString("5");
     }
 
+    /** The phone shows a push before WeChat answers our call, and that answer may be slow or lost. */
+    @ParameterizedTest
+    @ValueSource(strings = {"sending", "unconfirmed"})
+    void aHeldSurveyCountsFromItsPush(String status) {
+        reports(AccountKind.VERIFIED_SUBSCRIPTION);
+        fallsSilent(zhou);
+        wangFang.does(TicketAction.ACCEPT, number, "");
+        wangFang.resolves(number, "换了灯泡");
+        settles();
+        chats.says(zhou, "2");
+        hears(zhou, "1 到 5");
+        settles();
+        Object survey = program.value("select id from message where notice = 'resolved' and ticket_id = " + ticket("id"));
+        program.rows("""
+                update delivery d set status = '%s', sent_at = null, claimed_until = sent_at + interval '1 hour',
+                    due_at = (select max(created_at) from message where resident_id = d.resident_id and direction = 'in')
+                where message_id = %s""".formatted(status, survey));
+
+        chats.says(zhou, "5");
+
+        program.rows("update delivery set status = 'unconfirmed' where message_id = " + survey);
+        assertThat(score()).hasToString("5");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"请问是几楼的灯？", "请问是几楼的灯", "您好 麻烦说下是几楼的灯"})
     void aClerksQuestionComesWithoutTheSurvey(String question) {

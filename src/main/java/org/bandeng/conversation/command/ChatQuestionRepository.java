@@ -35,14 +35,14 @@ class ChatQuestionRepository implements ChatQuestionStore {
         return sql.query(
                         Row.class,
                         """
-                select m.id, m.question, coalesce(d.sent_at, m.created_at) as at, not exists (
+                select m.id, m.question, %2$s as at, not exists (
                     select 1 from message later where later.resident_id = $1 and later.id > m.id and later.id <> $2
-                        and later.created_at >= coalesce(d.sent_at, m.created_at) and later.kind not in ('report', 'event')
+                        and later.created_at >= %2$s and later.kind not in ('report', 'event')
                         and later.reply_to is distinct from m.id) as adjacent
                 from message m left join delivery d on d.message_id = m.id
                 where m.resident_id = $1 and m.question_until > $3 and (m.direction = 'in'
-                    or %s or m.question ->> 'type' = 'DICTATION')
-                order by at desc, m.id desc""".formatted(Outbox.ARRIVED),
+                    or %1$s or m.question ->> 'type' = 'DICTATION')
+                order by at desc, m.id desc""".formatted(Outbox.ARRIVED, Outbox.ARRIVED_AT),
                         context.resident().id(),
                         context.messageId(),
                         clock.instant())

@@ -67,7 +67,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
                        from message m left join delivery d on d.message_id = m.id
                        where m.resident_id = who.sender_id and m.direction = 'out' and m.media_id is null
                          and (d.status is null or %3$s)
-                       order by coalesce(d.sent_at, m.created_at) desc, m.id desc limit 1), false) as just_proposed,
+                       order by %5$s desc, m.id desc limit 1), false) as just_proposed,
                    t.proposal_side is not null and coalesce((
                        select %3$s from message m join delivery d on d.message_id = m.id
                        where m.ticket_id = t.id and m.resident_id = who.sender_id and m.notice like '%%appointment-proposed'
@@ -84,7 +84,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
                                      select 1 from message later
                                      where later.resident_id = who.sender_id and later.id > m.id and later.id <> who.message_id
                                        and later.direction = 'in' and later.kind <> 'event'
-                                       and later.created_at >= coalesce(d.sent_at, m.created_at)) then 'PAST'
+                                       and later.created_at >= %5$s) then 'PAST'
                                  when t.status in ('accepted', 'in_progress', 'waiting')
                                       and m.notice in ('staff-message', 'progress', 'waiting-resident') then 'ASSIGNEES'
                                  else 'OURS' end
@@ -103,7 +103,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
                    where who.staff and s.resident_id = who.sender_id and t.status = 'resolved')) k,
             lateral (%2$s where t.id = k.id offset 0) t,
             lateral (select case when (array_agg(score order by id desc))[1] is null then max(asked_at + (
-                         select coalesce(d.sent_at, d.due_at) - m.created_at from message m join delivery d on d.message_id = m.id
+                         select %5$s - m.created_at from message m join delivery d on d.message_id = m.id
                          where m.ticket_id = t.id and m.resident_id = who.sender_id and starts_with(m.choices, 'rate:')
                            and m.created_at >= asked_at and not exists (select from message next where next.ticket_id = t.id
                                    and next.resident_id = m.resident_id and next.id > m.id and next.notice in ('resolved', 'explained'))
@@ -112,7 +112,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
                     case when (array_agg(score order by id desc))[1] is not null then max(answered_at) end as rated_at,
                     count(declined_at) > 0 as declined
                  from survey where ticket_id = t.id and resident_id = who.sender_id) surveys
-            where who.tickets or who.staff order by t.id desc offset 0""".formatted(MAX_TICKETS, StoredTicket.SELECT, Outbox.ARRIVED, PriceRepository.IS_OPEN);
+            where who.tickets or who.staff order by t.id desc offset 0""".formatted(MAX_TICKETS, StoredTicket.SELECT, Outbox.ARRIVED, PriceRepository.IS_OPEN, Outbox.ARRIVED_AT);
 
     private static final Read<Arrival.Key, Found> SITUATION = new Read<>(
             Arrival.Key.class,

@@ -71,7 +71,8 @@ public class NumberedMenus {
         int typed = Character.digit(number.group(1).codePointAt(0), 10);
         // A survey may have been held for weeks, so a score right after it counts whatever its age.
         // A menu ends when its question is asked anew, even if the new one has not arrived.
-        return sql.queryFirst(String.class, """
+        return sql.queryFirst(
+                        String.class, """
                         with last as (
                             select m.id, m.ticket_id, m.notice, m.choices, d.numbered and m.question is null as numbered, %2$s as at
                             from message m left join delivery d on d.message_id = m.id

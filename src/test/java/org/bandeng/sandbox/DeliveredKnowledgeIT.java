@@ -57,7 +57,8 @@ class DeliveredKnowledgeIT extends LampStories {
         chats.says(zhou, "2");
         hears(zhou, "1 到 5");
         settles();
-        Object survey = program.value("select id from message where notice = 'resolved' and ticket_id = " + ticket("id"));
+        Object survey =
+                program.value("select id from message where notice = 'resolved' and ticket_id = " + ticket("id"));
         program.rows("""
                 update delivery d set status = '%s', sent_at = null, claimed_until = sent_at + interval '1 hour',
                     due_at = (select max(created_at) from message where resident_id = d.resident_id and direction = 'in')

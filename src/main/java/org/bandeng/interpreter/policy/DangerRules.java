@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.interpreter.Confirmation;
+import org.bandeng.interpreter.KnownTicket;
 import org.bandeng.interpreter.Message;
 import org.bandeng.interpreter.Situation;
 import org.bandeng.interpreter.Subject;
@@ -14,6 +15,7 @@ import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
 import org.bandeng.interpreter.command.JobSteps;
+import org.bandeng.interpreter.command.JobText;
 import org.bandeng.interpreter.command.Verb;
 import org.bandeng.interpreter.reading.AnswerBuilder;
 import org.bandeng.interpreter.reading.EmergencyBuilder;
@@ -61,7 +63,7 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
 
     /** A weak sign in what is clearly an answer or a follow-up gets a question instead. A rescuer's news is no second alarm. */
     private boolean isAlarm() {
-        if (message.alarm().isEmpty()) {
+        if (message.alarm().isEmpty() || mayBeBid()) {
             return false;
         }
         boolean calm = readings.probabilityOf(
@@ -76,6 +78,15 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
         // 停电了, then 快来人吧, is impatience more often than not.
         boolean urges = situation.isTakingReport() && situation.vagueOpening().isEmpty() && isCry();
         return !rescues && (message.alarmProbability() >= Thresholds.CLEAR_ALARM || !(calm || urges));
+    }
+
+    /** While the sender is in talk about a repair, a bare 120 may be what they would pay, so it gets the question. */
+    private boolean mayBeBid() {
+        return JobText.among(List.of(), message.text()).isBareAmount()
+                && situation.emergency() == null
+                && situation.confirmation(Confirmation.Kind.DANGER).isEmpty()
+                && situation.ordinaryTickets().stream()
+                        .anyMatch(ticket -> ticket.status() == KnownTicket.Status.ACCEPTED && ticket.isInTalk());
     }
 
     private boolean isCry() {

@@ -202,7 +202,7 @@ public record ExactTicketCommands(Situation situation, Message message) {
         return situation
                 .ticket(number.group(1))
                 .<Command>map(ticket -> new FollowUpCommand.ShowStatus(ticket, message.words()))
-                .or(() -> inDialog || situation.emergency() != null || isRoomOfReport()
+                .or(() -> inDialog || situation.emergency() != null || isRoomOfReport() || mayCallForHelp(number)
                         ? Optional.empty()
                         : Optional.of(new GeneralCommand.LookUpTicket(number.group(1))));
     }
@@ -218,6 +218,13 @@ public record ExactTicketCommands(Situation situation, Message message) {
                         .filter(script ->
                                 situation.scripts().forEvent("progress").equals(Optional.of(script)))
                         .isPresent();
+    }
+
+    /** A bare 119 is left to the rules about danger, unless it may be a bid for an open quote. */
+    private boolean mayCallForHelp(Matcher number) {
+        return !message.alarm().isEmpty()
+                && number.group().equals(number.group(1))
+                && situation.reported().stream().noneMatch(KnownTicket::quoted);
     }
 
     /** 601 after a report is its flat. */

@@ -75,6 +75,10 @@ public final class EmergencyDetector {
     private static final TextPattern OTHER_NUMBER =
             TextPattern.compile("(?<![0-9])(?=[0-9]{0,3}(?:110|119|120))[0-9]{4,6}(?![0-9])");
 
+    /** 120120 is one call said twice, and no other number. */
+    private static final TextPattern REPEATED_CALL =
+            TextPattern.compile("(?<![0-9])(110|119|120)(?:[\\p{P}\\s]*+\\1){1,5}(?![0-9])");
+
     private final DangerScorer scorer;
     private final LongMessageModel longMessages;
     private final MessageTimes messageTimes = new MessageTimes();
@@ -228,7 +232,7 @@ public final class EmergencyDetector {
     }
 
     private Danger detectBySignOrModel(String message, TextAnalyses analyses) {
-        String words = OTHER_NUMBER.replaceAll(PlainText.withoutCodes(message), "");
+        String words = OTHER_NUMBER.replaceAll(REPEATED_CALL.replaceAll(PlainText.withoutCodes(message), "$1"), "");
         Danger found = inContext(detectInMessage(words, analyses), words, analyses);
         String kind = named(Confinement.corrected(found.kind(), words), words);
         Danger model = kind.isEmpty() ? Danger.NONE : new Danger(kind, found.probability());

@@ -111,6 +111,32 @@ class HagglingIT extends JobStories {
         assertThat(priceOf(job).quote().isOpen()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"120, 120", "119！, 119", "１１０, 110", "120 120, 120", "119119, 119"})
+    void aBareEmergencyNumberIsNoTicketNumber(String words, String call) {
+        assertThat(auntLi.says(words)).startsWith("请马上打 " + call);
+
+        assertThat(program.rows("select 1 from ticket where urgent")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"编号120", "查119", "1120", "999"})
+    void anotherNumberIsLookedUp(String words) {
+        assertThat(auntLi.says(words)).contains("没有找到编号");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"不是, 0", "是, 1", "120, 1"})
+    void duringARepairItGetsTheQuestionAboutDanger(String answer, int alarms) {
+        accepted(LOCK);
+
+        assertThat(auntLi.says("120")).contains("有危险请马上打", "有没有人有危险");
+        hears(fitterZhao, "：120");
+        auntLi.says(answer);
+
+        assertThat(program.rows("select 1 from ticket where urgent")).hasSize(alarms);
+    }
+
     @Test
     void aWithdrawalThatNamesThePriceIsStillOne() {
         quoted(130);

@@ -80,13 +80,17 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
         return !rescues && (message.alarmProbability() >= Thresholds.CLEAR_ALARM || !(calm || urges));
     }
 
-    /** While the sender is in talk about a repair, a bare 120 may be what they would pay, so it gets the question. */
+    /** During a repair, a bare 120 may be what the sender would pay, so it gets the question. Any word beside it ends that doubt. */
     private boolean mayBeBid() {
-        return JobText.among(List.of(), message.text()).isBareAmount()
+        return message.text().chars().noneMatch(Character::isLetter)
+                && JobText.among(List.of(), message.text()).isBareAmount()
                 && situation.emergency() == null
                 && situation.confirmation(Confirmation.Kind.DANGER).isEmpty()
+                && situation.dialogQuestion().isEmpty()
+                && !situation.sender().withStaff()
                 && situation.ordinaryTickets().stream()
-                        .anyMatch(ticket -> ticket.status() == KnownTicket.Status.ACCEPTED && ticket.isInTalk());
+                        .anyMatch(ticket -> ticket.quoted()
+                                || (ticket.status() == KnownTicket.Status.ACCEPTED && ticket.isInTalk()));
     }
 
     private boolean isCry() {

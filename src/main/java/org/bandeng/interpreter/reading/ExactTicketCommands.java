@@ -220,11 +220,9 @@ public record ExactTicketCommands(Situation situation, Message message) {
                         .isPresent();
     }
 
-    /** A bare 119 is left to the rules about danger, unless it may be a bid for an open quote. */
+    /** A bare 119 is left to the rules about danger. */
     private boolean mayCallForHelp(Matcher number) {
-        return !message.alarm().isEmpty()
-                && number.group().equals(number.group(1))
-                && situation.reported().stream().noneMatch(KnownTicket::quoted);
+        return !message.alarm().isEmpty() && number.group().equals(number.group(1));
     }
 
     /** 601 after a report is its flat. */

@@ -2,6 +2,7 @@ package org.bandeng.ticket.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.bandeng.support.Tags;
 import org.bandeng.ticket.TicketNumber;
@@ -135,6 +136,26 @@ class HagglingIT extends JobStories {
         auntLi.says(answer);
 
         assertThat(program.rows("select 1 from ticket where urgent")).hasSize(alarms);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 30})
+    void anOpenQuoteHidesNoCallForHelp(int hours) {
+        TicketNumber job = quoted(200);
+        clock.goOn(Duration.ofHours(hours));
+
+        assertThat(auntLi.says("119")).contains("有危险请马上打", "有没有人有危险");
+        assertThat(auntLi.says("是")).contains("马上打 119");
+
+        assertThat(priceOf(job).quote().isOpen()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"快120", "打119"})
+    void aWordBesideTheNumberRaisesTheAlarmDuringARepair(String words) {
+        accepted(LOCK);
+
+        assertThat(auntLi.says(words)).contains("马上来");
     }
 
     @Test

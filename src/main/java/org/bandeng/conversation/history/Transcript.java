@@ -268,11 +268,11 @@ public class Transcript {
                         select q.created_at > $3 and ($4 or not exists (
                             select 1 from message m left join delivery d on d.message_id = m.id
                             where m.resident_id = $1 and m.direction = 'out' and m.reply_to is distinct from $2
-                          and not ($6 and (m.author = 'system' and m.question is null and m.notice not like '%appointment-proposed'
+                          and not ($6 and (m.author = 'system' and m.question is null and m.notice not like '%%appointment-proposed'
                                            or exists (select from message p where p.id = m.reply_to and p.kind = 'image')))
                                 and (m.id > $2 or not ($5 and m.author = 'system' and m.question is null and m.ticket_id is null)
-                                    and (d.status = 'sending' or d.sent_at >= q.created_at))))
-                        from message q where q.id = $2""",
+                                    and (d.status = 'sending' or %s and %s >= q.created_at))))
+                        from message q where q.id = $2""".formatted(Outbox.ARRIVED, Outbox.ARRIVED_AT),
                 resident,
                 asked.messageId(),
                 clock.instant().minus(asked.life()),

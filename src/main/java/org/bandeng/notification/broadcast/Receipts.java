@@ -6,6 +6,7 @@ import org.bandeng.community.ResidentId;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.community.Scope;
 import org.bandeng.data.Sql;
+import org.bandeng.notification.Outbox;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Repository;
 import reactor.core.publisher.Flux;
@@ -52,12 +53,15 @@ public class Receipts {
 
     /** Returns the notices about some subjects, the oldest first. */
     public Flux<Receipt> of(List<String> notices, List<Long> numbers) {
-        return sql.query(Receipt.class, """
+        return sql.query(
+                Receipt.class,
+                """
                 select m.resident_id, m.notice, (m.facts ->> 'number')::bigint as number,
-                    string_to_array(coalesce(m.facts ->> '%s', ''), ',')::bigint[] as mentions, coalesce(d.sent_at, m.created_at) as at,
+                    string_to_array(coalesce(m.facts ->> '%s', ''), ',')::bigint[] as mentions, %s as at,
                     case when d.status in ('pending', 'held') then 'waiting' else coalesce(d.status, 'dropped') end as state
                 from message m left join delivery d on d.message_id = m.id
-                where m.notice in ('%s') and m.facts ->> 'number' = any($1) order by m.id""".formatted(Receipt.MENTIONS, String.join("', '", notices)), numbers);
+                where m.notice in ('%s') and m.facts ->> 'number' = any($1) order by m.id""".formatted(Receipt.MENTIONS, Outbox.ARRIVED_AT, String.join("', '", notices)),
+                numbers);
     }
 
     /**

@@ -53,7 +53,7 @@ class KnownTickets implements TicketSource, ArrivalSource {
     /** As long as {@code SurveyService} lets a rating be corrected. */
     private static final Duration CORRECTION_WINDOW = Duration.ofHours(1);
 
-    /** Selects the tickets of {@code who}. A survey, a proposal or an offer counts from its arrival. The offsets keep each part a lookup by index. */
+    /** Selects the tickets of {@code who}. A survey, a proposal, a quote or an offer counts from its arrival. The offsets keep each part a lookup by index. */
     private static final String KNOWN =
             """
             select t.*, k.assigned,
@@ -76,9 +76,10 @@ class KnownTickets implements TicketSource, ArrivalSource {
                        select not %3$s from message m join delivery d on d.message_id = m.id
                        where m.ticket_id = t.id and m.resident_id = who.sender_id and m.notice = 'work-offered'
                        order by m.id desc limit 1), false) as offer_waits,
-                exists (select 1 from ticket_price p where p.ticket_id = t.id and %4$s and not exists (
-                    select 1 from message m join delivery d on d.message_id = m.id where m.ticket_id = t.id
-                    and m.facts ->> 'wording' = 'quote' and d.status in ('pending', 'held'))) as quoted,
+                   exists (select 1 from ticket_price p where p.ticket_id = t.id and %4$s) and coalesce((
+                       select %3$s from message m join delivery d on d.message_id = m.id
+                       where m.ticket_id = t.id and m.resident_id = who.sender_id and m.facts ->> 'wording' = 'quote'
+                       order by m.id desc limit 1), false) as quoted,
                    coalesce((select case when m.direction = 'in' or m.reply_to is not null then 'THEIRS'
                            when not (d.status is null or %3$s) or exists (
                                      select 1 from message later

@@ -69,8 +69,9 @@ class ConfirmationIT {
         assertThat(tickets.each("open")).containsExactly(true);
     }
 
-    @Test
-    void aYesAfterAHeldMessageArrivedIsForItsSender() {
+    @ParameterizedTest
+    @ValueSource(strings = {"sent_at = now()", "sent_at = null, status = 'unconfirmed'"})
+    void aYesAfterAHeldMessageArrivedIsForItsSender(String arrival) {
         TicketNumber number = auntLi.reports(LAMP);
         String herself = "resident_id = (select id from resident where open_id = '%s')".formatted(auntLi.openId());
         Staff.wangFang(program).writes(number, "是三楼那盏吗？");
@@ -78,7 +79,10 @@ class ConfirmationIT {
         await().until(() -> program.rows("select 1 from delivery where status <> 'sent' and " + herself)
                 .isEmpty());
         assertThat(auntLi.says("不用修了")).contains("要撤回");
-        program.rows("update delivery set sent_at = now() where " + herself);
+        program.rows("update delivery set " + arrival + " where " + herself);
+        program.rows(
+                "update delivery_attempt set started_at = now() where message_id in (select message_id from delivery where "
+                        + herself + ")");
 
         auntLi.says("是");
 

@@ -110,14 +110,29 @@ class QuotesIT extends JobStories {
             clock.goOn(Duration.ofHours(4));
             program.bean(SlaJobs.class).run().block();
             await().until(() -> program.rows(
-                            "select 1 from delivery where status in ('pending', 'sending') and due_at <= now()")
+                            "select 1 from delivery where status in ('pending', 'sending') and due_at <= '%s'"
+                                    .formatted(clock.instant()))
                     .isEmpty());
         }
 
+        hears(fitterZhao, "没答复不算同意");
         assertThat(sentTo(auntLi)).containsOnlyOnce("还在等您答复");
-        assertThat(sentTo(fitterZhao)).contains("没答复不算同意").doesNotContain("可以接着办");
+        assertThat(sentTo(fitterZhao)).doesNotContain("可以接着办");
         assertThat(priceOf(job).quote().status()).isEqualTo(Quote.Status.OPEN);
         assertThat(ticket(job).status()).isEqualTo(TicketStatus.IN_PROGRESS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"failed, OPEN", "unconfirmed, ACCEPTED"})
+    void aYesAcceptsOnlyAQuoteThatMayHaveArrived(String delivery, Quote.Status expected) {
+        TicketNumber job = quoted();
+        program.rows("""
+                update delivery set status = '%s', sent_at = null
+                where message_id in (select id from message where facts ->> 'wording' = 'quote')""".formatted(delivery));
+
+        auntLi.says("同意");
+
+        assertThat(priceOf(job).quote().status()).isEqualTo(expected);
     }
 
     @Test

@@ -80,6 +80,11 @@ public record JobText(String text, Predicate<String> isName) {
         return Amounts.isBare(text);
     }
 
+    /** Unlike 要120 and 120块, a mere 120 has no word that tells what it is. */
+    public boolean isAmountInDigitsOnly() {
+        return isBareAmount() && text.chars().noneMatch(Character::isLetter);
+    }
+
     /** Returns the one amount that stands in no aside, as a purchase price would. In doubt, he is asked for it. */
     public Optional<Amount> amount() {
         return THOUSANDS.matcher(text).find()

@@ -82,8 +82,7 @@ record DangerRules(Turn turn, Situation situation, Message message, Readings rea
 
     /** During a repair, a bare 120 may be what the sender would pay, so it gets the question. Any word beside it ends that doubt. */
     private boolean mayBeBid() {
-        return message.text().chars().noneMatch(Character::isLetter)
-                && JobText.among(List.of(), message.text()).isBareAmount()
+        return JobText.among(List.of(), message.text()).isAmountInDigitsOnly()
                 && situation.emergency() == null
                 && situation.confirmation(Confirmation.Kind.DANGER).isEmpty()
                 && situation.dialogQuestion().isEmpty()

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import lombok.RequiredArgsConstructor;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.ticket.price.PriceRepository;
@@ -35,6 +37,20 @@ public class JobsInHand {
                 .filter(jobs -> jobs.size() == 1)
                 .map(List::getFirst)
                 .filter(job -> !confidentiality.covers(job));
+    }
+
+    /** Returns the one of several estates in which all of a colleague's jobs are; empty if there is none. */
+    public Mono<Place> estateOf(ResidentId writer, PlaceDirectory directory) {
+        return staff.findByResident(writer)
+                .filter(_ -> directory.hasSeveralEstates())
+                .flatMapMany(member -> tickets.assignedTo(member.id()))
+                .mapNotNull(Ticket::place)
+                .flatMap(id -> Mono.justOrEmpty(directory.place(id)))
+                .map(directory::compoundOf)
+                .distinct(Place::id)
+                .collectList()
+                .filter(estates -> estates.size() == 1)
+                .map(List::getFirst);
     }
 
     /** A repairer who has named a price waits for the answer in the flat. */

@@ -13,6 +13,7 @@ import org.bandeng.interpreter.command.DialogCommand;
 import org.bandeng.interpreter.command.EmergencyCommand;
 import org.bandeng.interpreter.command.FollowUpCommand;
 import org.bandeng.interpreter.command.GeneralCommand;
+import org.bandeng.interpreter.command.JobSteps;
 import org.bandeng.interpreter.reading.AnswerBuilder;
 import org.bandeng.interpreter.reading.EmergencyBuilder;
 import org.bandeng.nlu.danger.Triage;
@@ -89,6 +90,9 @@ final class OpenAlarm {
     }
 
     private boolean runs(Command command) {
+        if (takesPlaceForNote(command)) {
+            return false;
+        }
         if (!subject.isNamedBy(command)) {
             return subject.reachesStaff(command) || isLongAgo() || others.admits(command);
         }
@@ -101,6 +105,17 @@ final class OpenAlarm {
         return command instanceof EmergencyCommand.UpdateEmergency
                 || command instanceof DialogCommand.Answer
                 || (exact && !AlarmSubject.cancels(command, situation));
+    }
+
+    /** A repairer who is asked where the danger is names the door of his job, and that is no note on the job. */
+    private boolean takesPlaceForNote(Command command) {
+        return !exact
+                && situation.emergency() != null
+                && (situation.isAskedBy("emergency")
+                        || KnownPlace.of(message.reader(), alarm).isVague())
+                && message.place().named()
+                && command instanceof GeneralCommand.Work work
+                && JobSteps.isNote(work.action());
     }
 
     /** Staff may leave the ticket open for days. */

@@ -95,6 +95,11 @@ public record EmergencyBuilder(Situation situation, Message message) {
         if (!place.named() && (said.estates().size() != 1 || situation.isAskedBy("emergency"))) {
             return words;
         }
+        // Without a place the script asks for it, and meanwhile the ticket has that of the job, which says more than
+        // its estate.
+        if (!place.named() && !said.namesEstate() && home == null && mayBeAtJob()) {
+            return words;
+        }
         if (!place.named() && home != null && atHome) {
             return words.at(new PlaceMatch(List.of(home.candidate()), true, true));
         }
@@ -103,6 +108,11 @@ public record EmergencyBuilder(Situation situation, Message message) {
                 said.estates().size() == 1
                         ? MessageReader.only(said.estates().get(0), inside.isEmpty() ? "" : "（" + inside + "）")
                         : PlaceMatch.inWords(said.written().text()));
+    }
+
+    private boolean mayBeAtJob() {
+        return situation.jobs().stream()
+                .anyMatch(job -> job.status() == KnownTicket.Status.ACCEPTED && job.placeId() != null);
     }
 
     /** Builds the update for a label's kind: empty, {@code hurry}, {@code called} or {@code question}. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.Place;
+import org.bandeng.community.PlaceId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.Arrival;
@@ -48,21 +49,26 @@ class ReportActions {
     private final JobsInHand jobs;
     private final Clock clock;
 
-    /** A colleague's alarm that names no place is at their job. They are still asked where they are. */
+    /** A colleague's alarm that names no place is at their job, or else in their jobs' estate. They are still asked where they are. */
     Mono<Map<String, String>> open(DialogAction.OpenTicket open, MessageContext context) {
-        return Mono.just(context.sender())
-                .filter(_ -> open.urgent()
-                        && context.subjects().staff()
-                        && context.home() == null
-                        && open.place().isEmpty()
-                        && open.placeText().isEmpty())
-                .flatMap(writer -> jobs.of(writer, clock.instant(), Confidentiality.of(context.scripts())))
-                .singleOptional()
-                .flatMap(job -> open(open, job.orElse(null), context));
+        boolean unplacedAlarm = open.urgent()
+                && context.subjects().staff()
+                && context.home() == null
+                && open.place().isEmpty()
+                && open.placeText().isEmpty();
+        Mono<Site> guessed = unplacedAlarm
+                ? jobs.of(context.sender(), clock.instant(), Confidentiality.of(context.scripts()))
+                        .map(job -> new Site(job.place(), job.placeText()))
+                        .switchIfEmpty(jobs.estateOf(context.sender(), context.directory())
+                                .map(estate -> new Site(estate.id(), estate.fullName())))
+                : Mono.empty();
+        return guessed.singleOptional().flatMap(site -> open(open, site.orElse(null), context));
     }
 
+    private record Site(@Nullable PlaceId place, String text) {}
+
     private Mono<Map<String, String>> open(
-            DialogAction.OpenTicket open, @Nullable Ticket atJob, MessageContext context) {
+            DialogAction.OpenTicket open, @Nullable Site guessed, MessageContext context) {
         Optional<Place> place = place(open.place(), context)
                 .or(() -> EnquiryRoutes.compoundAsked(
                         open.category(),
@@ -77,8 +83,8 @@ class ReportActions {
                 open.title(),
                 open.summary().strip(),
                 open.words().strip(),
-                atJob == null ? place.map(Place::id).orElse(null) : atJob.place(),
-                atJob == null ? open.placeText() : atJob.placeText(),
+                guessed == null ? place.map(Place::id).orElse(null) : guessed.place,
+                guessed == null ? open.placeText() : guessed.text,
                 open.urgent(),
                 open.today());
         return reporter(context)

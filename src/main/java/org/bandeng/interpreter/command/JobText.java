@@ -148,14 +148,17 @@ public record JobText(String text, Predicate<String> isName) {
         List<String> kept = new ArrayList<>();
         boolean afterHidden = false;
         for (String clause : clauses) {
-            if (isPublic(clause)
-                    && (!afterHidden || Amounts.isBare(clause) || JobAsides.probability(clause) < HARDLY_ASIDE)) {
+            if (isPublic(clause) && (!afterHidden || isPlainlyHarmless(clause))) {
                 kept.add(clause);
             } else {
                 afterHidden = true;
             }
         }
         return kept;
+    }
+
+    private static boolean isPlainlyHarmless(String clause) {
+        return Amounts.isBare(clause) || JobAsides.probability(clause) < HARDLY_ASIDE;
     }
 
     private boolean isPublic(String clause) {
@@ -179,7 +182,7 @@ public record JobText(String text, Predicate<String> isName) {
         return !text.contains("@") && (Amounts.isBare(text) || JobAsides.probability(text) < FAINTLY_ASIDE);
     }
 
-    /** Returns the words that he asks to pass on: all but the plain asides. May be empty. */
+    /** Returns the words that he asks to pass on: all but the plain asides and what may continue them. May be empty. */
     public String asMessage() {
         List<String> all = Clauses.of(text);
         int harmless = (int) all.stream()
@@ -189,7 +192,7 @@ public record JobText(String text, Predicate<String> isName) {
                         all.stream().limit(harmless),
                         all.stream()
                                 .skip(harmless)
-                                .filter(clause -> !clause.contains("@") && JobAsides.probability(clause) < MAYBE_ASIDE))
+                                .filter(clause -> !clause.contains("@") && isPlainlyHarmless(clause)))
                 .toList();
         if (ToResident.asksForSecrecy(text)) {
             return "";

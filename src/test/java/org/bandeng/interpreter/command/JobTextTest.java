@@ -46,6 +46,17 @@ class JobTextTest {
         assertThat(about("得换新的 进价才80").amount()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            防水的老板是经理小舅子，报价肯定虚高 | ''
+            这个进价才8块，跟业主就说30 | ''
+            这家人真抠，灯换好了 | 灯换好了
+            龙头得换新的，连工带料80块 | 龙头得换新的，连工带料80块
+            """)
+    void shopTalkGoesOnAfterItsFirstClause(String words, String passedOn) {
+        assertThat(about(words).asMessage()).isEqualTo(passedOn);
+    }
+
     private static JobText about(String words) {
         return JobText.about("1010", "幸福里5号楼1单元301", words);
     }

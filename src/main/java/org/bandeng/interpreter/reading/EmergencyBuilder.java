@@ -92,12 +92,7 @@ public record EmergencyBuilder(Situation situation, Message message) {
         HomeAddress home = reader.home();
         boolean atHome =
                 home != null && said.estates().equals(List.of(reader.directory().compoundOf(home.place())));
-        if (!place.named() && (said.estates().size() != 1 || situation.isAskedBy("emergency"))) {
-            return words;
-        }
-        // Without a place the script asks for it, and meanwhile the ticket has that of the job, which says more than
-        // its estate.
-        if (!place.named() && !said.namesEstate() && home == null && mayBeAtJob()) {
+        if (!place.named() && (said.estates().size() != 1 || situation.isAskedBy("emergency") || mayBeAtJob(said))) {
             return words;
         }
         if (!place.named() && home != null && atHome) {
@@ -110,9 +105,12 @@ public record EmergencyBuilder(Situation situation, Message message) {
                         : PlaceMatch.inWords(said.written().text()));
     }
 
-    private boolean mayBeAtJob() {
-        return situation.jobs().stream()
-                .anyMatch(job -> job.status() == KnownTicket.Status.ACCEPTED && job.placeId() != null);
+    /** An alarm that is left without a place gets that of the colleague's job, which says more than its estate. */
+    private boolean mayBeAtJob(PlaceReading said) {
+        return !said.namesEstate()
+                && message.reader().home() == null
+                && situation.jobs().stream()
+                        .anyMatch(job -> job.status() == KnownTicket.Status.ACCEPTED && job.placeId() != null);
     }
 
     /** Builds the update for a label's kind: empty, {@code hurry}, {@code called} or {@code question}. */

@@ -45,6 +45,23 @@ class DeliveredKnowledgeIT extends LampStories {
         assertThat(score()).hasToString("5");
     }
 
+    /** On a busy server the survey's message is written a while after the resolution. */
+    @Test
+    void aSlowResolutionMakesItsSurveyNoOlder() {
+        reports(AccountKind.VERIFIED_SUBSCRIPTION);
+        fallsSilent(zhou);
+        wangFang.does(TicketAction.ACCEPT, number, "");
+        wangFang.resolves(number, "换了灯泡");
+        settles();
+        program.rows("update survey set asked_at = asked_at - interval '10 seconds' where ticket_id = " + ticket("id"));
+        chats.says(zhou, "2");
+        hears(zhou, "1 到 5");
+
+        chats.says(zhou, "5");
+
+        assertThat(score()).hasToString("5");
+    }
+
     /** The phone shows a push before WeChat answers our call, and that answer may be slow or lost. */
     @ParameterizedTest
     @ValueSource(strings = {"sending", "unconfirmed"})

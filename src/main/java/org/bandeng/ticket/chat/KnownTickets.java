@@ -103,8 +103,8 @@ class KnownTickets implements TicketSource, ArrivalSource {
                                 order by (urgent and open) desc, updated_at desc limit %1$d) t
                    where who.staff and s.resident_id = who.sender_id and t.status = 'resolved')) k,
             lateral (%2$s where t.id = k.id offset 0) t,
-            lateral (select case when (array_agg(score order by id desc))[1] is null then max(asked_at + (
-                         select %5$s - m.created_at from message m join delivery d on d.message_id = m.id
+            lateral (select case when (array_agg(score order by id desc))[1] is null then max((
+                         select %5$s from message m join delivery d on d.message_id = m.id
                          where m.ticket_id = t.id and m.resident_id = who.sender_id and starts_with(m.choices, 'rate:')
                            and m.created_at >= asked_at and not exists (select from message next where next.ticket_id = t.id
                                    and next.resident_id = m.resident_id and next.id > m.id and next.notice in ('resolved', 'explained'))

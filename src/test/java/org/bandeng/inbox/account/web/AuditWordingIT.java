@@ -63,7 +63,7 @@ class AuditWordingIT {
     /** Tickets and conversations have their own history. The rest changes nothing, or only what one colleague sees. */
     @Test
     void everyOtherFormIsAudited() {
-        Pattern unaudited = Pattern.compile("/inbox/(tickets/.*|bulk.*|report|views.*"
+        Pattern unaudited = Pattern.compile("/inbox/(tickets/.*|bulk.*|report|report-duplicates|views.*"
                 + "|residents/6/(messages|messages/6/again|notes|draft|here|hand-back|tickets|home-visits/6)"
                 + "|services/6/test|dialogs|dialogs/6/(check|simulate|story|replay|sentences?|question))");
 

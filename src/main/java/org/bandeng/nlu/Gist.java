@@ -119,7 +119,9 @@ public final class Gist {
         if (end < 2 || EnglishText.isIn(clause)) {
             return clause;
         }
-        return rest.length() >= SHORTEST ? withoutLeadingPlace(rest, place) : rest.isEmpty() ? "" : clause;
+        // After 充电棚的 comes the thing, even if it begins like its place: 充电桩.
+        String further = clause.startsWith("的", end) ? rest : withoutLeadingPlace(rest, place);
+        return rest.length() >= SHORTEST ? further : rest.isEmpty() ? "" : clause;
     }
 
     /** A run of one sentence's clauses that fits, or an end of one that does not. */

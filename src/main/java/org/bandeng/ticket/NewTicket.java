@@ -48,6 +48,10 @@ public record NewTicket(
         this(resident, category, title, summary, words, place, placeText, urgent, today, false);
     }
 
+    NewTicket forAnyDay() {
+        return new NewTicket(resident, category, title, summary, words, place, placeText, urgent, false, aboutCompany);
+    }
+
     NewTicket asComplaint(boolean complaint) {
         return new NewTicket(resident, category, title, summary, words, place, placeText, urgent, today, complaint);
     }

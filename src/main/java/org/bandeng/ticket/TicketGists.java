@@ -11,11 +11,15 @@ import org.bandeng.chinese.EnglishText;
 import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.dialog.AnswerPatterns;
+import org.bandeng.dialog.NeighbourComplaint;
 import org.bandeng.dialog.Script;
 import org.bandeng.dialog.Scripts;
 import org.bandeng.nlu.Gist;
+import org.bandeng.nlu.MatterKind;
+import org.bandeng.nlu.TextAnalyses;
 import org.bandeng.nlu.danger.DangerSigns;
 import org.bandeng.nlu.danger.EnglishSigns;
+import org.bandeng.nlu.danger.Triage;
 import org.bandeng.nlu.privacy.PersonalData;
 import org.bandeng.publishing.DialogRelease;
 import org.bandeng.publishing.EnglishCategories;
@@ -52,14 +56,31 @@ public class TicketGists {
         return unfit ? Optional.empty() : Optional.of(Excerpt.of(PersonalData.redact(words), Gist.MAX_LENGTH));
     }
 
+    /** Returns the gist, or an empty string if it is private. An alarm's must show unless somebody may harm themselves or is threatened. */
+    public String forLockedScreen(Ticket ticket) {
+        if (isDiscreet(ticket) || ticket.aboutCompany()) {
+            return "";
+        }
+        return ticket.urgent() ? PersonalData.redact(of(ticket)) : forLockedScreen(of(ticket));
+    }
+
+    /** Returns the start of a resident's words, or an empty string if they may be private. */
+    public static String forLockedScreen(String words) {
+        TextAnalyses analyses = new TextAnalyses();
+        boolean isPrivate = Triage.isPersonal(words, analyses)
+                || MatterKind.of(words, analyses).script().isPresent()
+                || NeighbourComplaint.in("", words).isPresent();
+        return isPrivate ? "" : Excerpt.of(PersonalData.redact(words), 2 * Gist.MAX_LENGTH);
+    }
+
     /** A template message shows on a locked screen. */
     private boolean isDiscreet(Ticket ticket) {
         return Confidentiality.of(dialogs.scripts()).covers(ticket) || PersonalAlarms.tellsOfHarm(ticket);
     }
 
-    /** Neither a script's label, such as 咨询：, nor a correction of the place says what is wrong. */
-    private String picked(Ticket ticket) {
-        String summary = fromCorrectedProblem(TicketCorrections.withoutCorrectedPlace(ticket));
+    /** Returns the gist of the reporter's own words. Neither a script's label, such as 咨询：, nor a correction of the place says what is wrong. */
+    public String picked(Ticket ticket) {
+        String summary = AddedAnswers.removeFrom(fromCorrectedProblem(TicketCorrections.withoutCorrectedPlace(ticket)));
         int start = ticket.words().isEmpty() ? -1 : summary.indexOf("：" + ticket.words());
         String report = start <= LONGEST_LABEL ? summary.substring(start + 1) : summary;
         boolean moved = !TicketCorrections.withoutCorrectedPlace(ticket).equals(ticket.summary());

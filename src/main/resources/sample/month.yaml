@@ -3,102 +3,104 @@
 # The README's tour needs 赵师傅 without open jobs, and no lighting report or outage in building 3.
 stories:
   # The month before, with which the figures compare.
-  - ago: 262h
-    from: 甄阿姨
-    home: 4号楼2单元 502
-    says: 4号楼2单元五楼的楼道灯不亮了
-    accept: 赵师傅
-    fixed: 换了灯泡
-    rates: [5, 没有]
+  - { ago: 291h24m, from: 高先生, home: 2号楼3单元 202, says: "2号楼楼下草地上好多狗屎，遛狗的也不捡", accept: office, wait: 4h, fixed: 提醒了养狗的几家, rates: [4, 没有] }
+  - { ago: 290h21m, from: 郭阿姨, home: 4号楼3单元 701, says: "4号楼3单元一楼大厅的灯一直闪", accept: 赵师傅, fixed: 换了灯管 }
+  - { ago: 288h36m, from: 廖女士, home: 4号楼4单元 201, says: "4号楼楼下的树枝太长，该修剪了", accept: 钱师傅, wait: 4h, fixed: 修剪好了, rates: [4, 没有] }
+  - { ago: 287h3m, from: 石先生, home: 5号楼4单元 102, says: "5号楼4单元楼道墙上贴满了小广告", accept: 钱师傅, wait: 4h, fixed: 小广告铲干净了 }
+  - { ago: 285h50m, from: 田女士, home: 4号楼3单元 902, says: "4号楼楼下有车乱停，进出很不方便", accept: 赵师傅, wait: 3h, fixed: 联系车主挪走了, rates: [5, 没有] }
+  - { ago: 283h56m, from: 柴先生, home: 4号楼3单元 301, says: "4号楼3单元楼梯扶手松了", accept: 赵师傅, wait: 3h, fixed: 扶手加固好了 }
+  - { ago: 282h46m, from: 丁大爷, home: 7号楼2单元 101, says: "7号楼2单元楼道窗户关不上", accept: 赵师傅, wait: 2h, fixed: 换了合页 }
+  - { ago: 281h31m, from: 石大爷, home: 10号楼3单元 702, says: "10号楼3单元电梯运行的时候有异响", accept: 钱师傅, fixed: 维保上了油, rates: [3, 没有] }
+  - { ago: 279h27m, from: 盛先生, home: 12号楼3单元 501, says: "12号楼3单元的信报箱门掉了", accept: 赵师傅, wait: 3h, fixed: 换了合页 }
+  - { ago: 277h58m, from: 凌先生, home: 11号楼1单元 102, says: "11号楼1单元门口的台阶裂了", accept: 赵师傅, fixed: 补好了 }
+  - { ago: 276h33m, from: 岳女士, home: 1号楼3单元 201, says: "1号楼3单元楼道好几天没人打扫了", accept: 钱师傅, fixed: 已经打扫, rates: [4, 没有] }
+  - { ago: 275h18m, from: 卞阿姨, home: 7号楼4单元 202, says: "7号楼4单元一楼大厅的灯一直闪", accept: 钱师傅, fixed: 换了灯管 }
+  - { ago: 273h48m, from: 童大爷, home: 7号楼3单元 601, says: "7号楼3单元楼梯扶手松了", accept: 赵师傅, fixed: 扶手加固好了, rates: [3, 没有] }
+  - { ago: 272h0m, from: 崔大爷, home: 4号楼1单元 402, says: "4号楼1单元六楼的楼道灯不亮了", accept: 钱师傅, wait: 4h, fixed: 换了灯泡, rates: [5, 没有] }
+  - { ago: 270h56m, from: 裘阿姨, home: 12号楼4单元 201, says: "12号楼4单元电梯里的风扇不转了", accept: 钱师傅, fixed: 换了风扇 }
+  - { ago: 269h21m, from: 胡女士, home: 4号楼4单元 701, says: "4号楼门前的地砖翘起来了", accept: 赵师傅, fixed: 重新铺好了, rates: [4, 没有] }
+  - { ago: 267h59m, from: 甄大爷, home: 12号楼2单元 601, says: "12号楼2单元电梯运行的时候有异响", accept: 赵师傅, fixed: 维保上了油 }
+  - { ago: 266h12m, from: 刁阿姨, home: 2号楼2单元 102, says: "2号楼2单元楼梯扶手松了", accept: 赵师傅, wait: 4h, fixed: 扶手加固好了, rates: [3, 没有] }
+  - { ago: 264h38m, from: 田先生, home: 10号楼4单元 101, says: "10号楼楼下有车乱停，进出很不方便", accept: 钱师傅, wait: 3h, fixed: 联系车主挪走了 }
+  - { ago: 263h25m, from: 翟大爷, home: 11号楼4单元 201, says: "11号楼4单元电梯运行的时候有异响", accept: 钱师傅, fixed: 维保上了油, rates: [5, 没有] }
+  - { ago: 261h45m, from: 陆阿姨, home: 4号楼2单元 301, says: "4号楼2单元门口的垃圾桶满了没人清", accept: 钱师傅, wait: 3h, fixed: 已经清运, rates: [5, 没有] }
+  - { ago: 260h15m, from: 裘女士, home: 2号楼1单元 701, says: "2号楼1单元的灭火器过期了", accept: 钱师傅, fixed: 换了新的 }
+  - { ago: 258h43m, from: 晏女士, home: 5号楼2单元 201, says: "5号楼门前的地砖翘起来了", accept: 钱师傅, wait: 2h, fixed: 重新铺好了, rates: [4, 没有] }
+  - { ago: 257h27m, from: 贺女士, home: 2号楼4单元 901, says: "2号楼4单元的监控摄像头坏了", accept: 赵师傅, fixed: 换了电源, rates: [4, 没有] }
+  - { ago: 255h54m, from: 岳大爷, home: 6号楼4单元 302, says: "6号楼4单元电梯运行的时候有异响", accept: 钱师傅, fixed: 维保上了油, rates: [5, 没有] }
+  - { ago: 254h19m, from: 柯大爷, home: 10号楼3单元 402, says: "10号楼3单元的灭火器过期了", accept: 钱师傅, fixed: 换了新的, rates: [4, 没有] }
+  - { ago: 252h39m, from: 廖大爷, home: 11号楼1单元 401, says: "11号楼1单元门口的垃圾桶满了没人清", accept: 赵师傅, fixed: 已经清运, rates: [4, 没有] }
+  - { ago: 251h36m, from: 解大爷, home: 1号楼3单元 502, says: "1号楼楼下的树枝太长，该修剪了", accept: 赵师傅, wait: 4h, fixed: 修剪好了 }
+  - { ago: 249h59m, from: 段阿姨, home: 12号楼4单元 802, says: "12号楼4单元门口的垃圾桶满了没人清", accept: 赵师傅, wait: 3h, fixed: 已经清运, rates: [3, 没有] }
+  - { ago: 248h34m, from: 高阿姨, home: 9号楼4单元 201, says: "9号楼4单元一楼大厅的灯一直闪", accept: 钱师傅, fixed: 换了灯管, rates: [5, 没有] }
+  - { ago: 246h39m, from: 莫大爷, home: 12号楼2单元 102, says: "12号楼后面草坪的杂草老高了，没人修剪", accept: 钱师傅, fixed: 杂草清理完了, rates: [3, 没有] }
+  - { ago: 245h26m, from: 江大爷, home: 7号楼4单元 202, says: "7号楼4单元电梯里的风扇不转了", accept: 赵师傅, fixed: 换了风扇, rates: [4, 没有] }
+  - { ago: 244h17m, from: 贺大爷, home: 12号楼3单元 202, says: "12号楼3单元门禁刷卡没反应", accept: 赵师傅, wait: 3h, fixed: 换了读卡器, rates: [5, 没有] }
+  - { ago: 242h28m, from: 刁女士, home: 7号楼2单元 401, says: "7号楼2单元的监控摄像头坏了", accept: 钱师傅, fixed: 换了电源, rates: [5, 没有] }
+  - { ago: 241h4m, from: 崔女士, home: 12号楼1单元 101, says: "12号楼1单元水压太小", accept: 赵师傅, wait: 3h, fixed: 清洗了滤网, rates: [3, 没有] }
+  - { ago: 239h31m, from: 邓大爷, home: 10号楼4单元 501, says: "10号楼4单元楼道墙上贴满了小广告", accept: 赵师傅, fixed: 小广告铲干净了 }
+  - { ago: 238h2m, from: 岳先生, home: 10号楼2单元 701, says: "10号楼2单元四楼的楼道灯不亮了", accept: 钱师傅, fixed: 换了灯泡 }
+  - { ago: 236h33m, from: 侯先生, home: 12号楼4单元 102, says: "12号楼楼下有车乱停，进出很不方便", accept: 钱师傅, fixed: 联系车主挪走了, rates: [4, 没有] }
+  - { ago: 235h22m, from: 卢大爷, home: 10号楼1单元 501, says: "10号楼1单元的信报箱门掉了", accept: 赵师傅, wait: 4h, fixed: 换了合页 }
+  - { ago: 233h16m, from: 龙女士, home: 6号楼4单元 301, says: "6号楼4单元门禁刷卡没反应", accept: 赵师傅, fixed: 换了读卡器, rates: [5, 没有] }
+  - { ago: 231h47m, from: 柴阿姨, home: 6号楼4单元 502, says: "6号楼楼下的长椅坏了", accept: 赵师傅, fixed: 换了木板, rates: [3, 没有] }
+  - { ago: 230h39m, from: 虞阿姨, home: 6号楼3单元 302, says: "6号楼楼下有车乱停，进出很不方便", accept: 钱师傅, wait: 4h, fixed: 联系车主挪走了, rates: [4, 没有] }
+  - { ago: 229h12m, from: 裘先生, home: 4号楼2单元 902, says: "4号楼2单元的信报箱门掉了", accept: 钱师傅, fixed: 换了合页, rates: [5, 没有] }
+  - { ago: 227h56m, from: 夏先生, home: 10号楼2单元 901, says: "10号楼2单元电梯按钮按了没反应", accept: 钱师傅, wait: 2h, fixed: 维保换了按钮, rates: [3, 没有] }
+  - { ago: 225h50m, from: 段女士, home: 2号楼3单元 901, says: "2号楼3单元楼道好几天没人打扫了", accept: 钱师傅, fixed: 已经打扫, rates: [3, 没有] }
+  - { ago: 224h58m, from: 管阿姨, home: 10号楼2单元 102, says: "10号楼楼下的树枝太长，该修剪了", accept: 赵师傅, fixed: 修剪好了 }
+  - { ago: 222h53m, from: 甄阿姨, home: 2号楼4单元 901, says: "2号楼4单元门口的台阶裂了", accept: 赵师傅, wait: 3h, fixed: 补好了, rates: [3, 没有] }
+  - { ago: 221h34m, from: 江阿姨, home: 2号楼4单元 202, says: "2号楼4单元电梯按钮按了没反应", accept: 钱师傅, fixed: 维保换了按钮 }
+  - { ago: 220h3m, from: 莫先生, home: 7号楼3单元 701, says: "7号楼后面草坪的杂草老高了，没人修剪", accept: 钱师傅, fixed: 杂草清理完了 }
+  - { ago: 218h48m, from: 柴女士, home: 8号楼1单元 302, says: "8号楼后面草坪的杂草老高了，没人修剪", accept: 赵师傅, wait: 2h, fixed: 杂草清理完了 }
+  - { ago: 217h15m, from: 虞大爷, home: 7号楼2单元 102, says: "7号楼2单元二楼的楼道灯不亮了", accept: 钱师傅, wait: 3h, fixed: 换了灯泡 }
+  - { ago: 215h27m, from: 解阿姨, home: 11号楼3单元 601, says: "11号楼3单元的信报箱门掉了", accept: 钱师傅, wait: 2h, fixed: 换了合页 }
+  - { ago: 213h56m, from: 蔡大爷, home: 7号楼1单元 301, says: "7号楼1单元的单元门关不上", accept: 赵师傅, fixed: 调了闭门器, rates: [3, 没有] }
+  - { ago: 212h51m, from: 童先生, home: 12号楼1单元 701, says: "12号楼楼下草地上好多狗屎，遛狗的也不捡", accept: office, fixed: 提醒了养狗的几家, rates: [5, 没有] }
+  - { ago: 211h27m, from: 卢阿姨, home: 6号楼3单元 501, says: "6号楼3单元电梯按钮按了没反应", accept: 赵师傅, wait: 3h, fixed: 维保换了按钮, rates: [4, 没有] }
+  - { ago: 209h59m, from: 樊女士, home: 5号楼3单元 902, says: "5号楼3单元楼道好几天没人打扫了", accept: 钱师傅, fixed: 已经打扫, rates: [5, 没有] }
+  - { ago: 208h27m, from: 胡先生, home: 11号楼1单元 202, says: "11号楼楼下的树枝太长，该修剪了", accept: 赵师傅, wait: 4h, fixed: 修剪好了, rates: [5, 没有] }
+  - { ago: 206h48m, from: 郭先生, home: 8号楼3单元 101, says: "8号楼3单元六楼的楼道灯不亮了", accept: 赵师傅, fixed: 换了灯泡 }
+  - { ago: 205h36m, from: 江女士, home: 11号楼3单元 802, says: "11号楼3单元水压太小", accept: 赵师傅, wait: 4h, fixed: 清洗了滤网 }
+  - { ago: 204h3m, from: 管女士, home: 4号楼4单元 802, says: "4号楼4单元电梯里的风扇不转了", accept: 钱师傅, wait: 4h, fixed: 换了风扇 }
+  - { ago: 202h11m, from: 徐先生, home: 7号楼2单元 701, says: "7号楼2单元楼道墙上贴满了小广告", accept: 赵师傅, wait: 3h, fixed: 小广告铲干净了, rates: [4, 没有] }
+  - { ago: 200h56m, from: 卢先生, home: 9号楼1单元 802, says: "9号楼1单元电梯里的风扇不转了", accept: 钱师傅, wait: 3h, fixed: 换了风扇, rates: [5, 没有] }
+  - { ago: 199h21m, from: 夏大爷, home: 1号楼2单元 101, says: "1号楼2单元楼上装修，中午还在打电钻", accept: office, wait: 2h, fixed: 说好了中午不施工, rates: [3, 没有] }
+  - { ago: 197h57m, from: 高大爷, home: 7号楼4单元 201, says: "7号楼门前的地砖翘起来了", accept: 赵师傅, wait: 4h, fixed: 重新铺好了 }
+  - { ago: 196h2m, from: 龙先生, home: 6号楼1单元 802, says: "6号楼1单元楼道好几天没人打扫了", accept: 赵师傅, fixed: 已经打扫, rates: [4, 没有] }
+  - { ago: 195h6m, from: 夏女士, home: 6号楼3单元 502, says: "6号楼3单元五楼的楼道灯不亮了", accept: 赵师傅, wait: 3h, fixed: 换了灯泡 }
+  - { ago: 193h36m, from: 廖阿姨, home: 11号楼3单元 902, says: "11号楼楼下的长椅坏了", accept: 钱师傅, wait: 2h, fixed: 换了木板, rates: [3, 没有] }
+  - { ago: 191h56m, from: 缪阿姨, home: 5号楼3单元 402, says: "5号楼3单元的灭火器过期了", accept: 赵师傅, wait: 2h, fixed: 换了新的, rates: [5, 没有] }
+  - { ago: 190h15m, from: 陆先生, home: 2号楼3单元 201, says: "2号楼3单元水压太小", accept: 钱师傅, fixed: 清洗了滤网, rates: [3, 没有] }
+  - { ago: 188h53m, from: 钟大爷, home: 8号楼3单元 802, says: "8号楼3单元的单元门关不上", accept: 钱师傅, wait: 3h, fixed: 调了闭门器, rates: [3, 没有] }
+  - { ago: 187h11m, from: 龙阿姨, home: 12号楼4单元 602, says: "12号楼4单元电梯按钮按了没反应", accept: 赵师傅, wait: 3h, fixed: 维保换了按钮, rates: [3, 没有] }
+  - { ago: 185h56m, from: 梅先生, home: 6号楼2单元 801, says: "6号楼2单元楼上装修，中午还在打电钻", accept: office, fixed: 说好了中午不施工 }
+  - { ago: 184h41m, from: 辛女士, home: 12号楼4单元 901, says: "12号楼楼下的长椅坏了", accept: 钱师傅, fixed: 换了木板, rates: [5, 没有] }
+  - { ago: 183h13m, from: 侯阿姨, home: 5号楼3单元 402, says: "5号楼3单元门禁刷卡没反应", accept: 赵师傅, wait: 2h, fixed: 换了读卡器, rates: [5, 没有] }
+  - { ago: 181h41m, from: 靳大爷, home: 1号楼3单元 602, says: "1号楼3单元一楼大厅的灯一直闪", accept: 钱师傅, wait: 4h, fixed: 换了灯管 }
+  - { ago: 179h48m, from: 晏阿姨, home: 9号楼3单元 502, says: "9号楼楼下草地上好多狗屎，遛狗的也不捡", accept: office, fixed: 提醒了养狗的几家, rates: [3, 没有] }
+  - { ago: 178h22m, from: 颜先生, home: 5号楼4单元 201, says: "5号楼4单元门口的垃圾桶满了没人清", accept: 钱师傅, fixed: 已经清运, rates: [5, 没有] }
+  - { ago: 177h4m, from: 邓阿姨, home: 7号楼1单元 901, says: "7号楼1单元楼上装修，中午还在打电钻", accept: office, fixed: 说好了中午不施工, rates: [3, 没有] }
+  - { ago: 175h40m, from: 樊大爷, home: 8号楼4单元 201, says: "8号楼4单元楼上装修，中午还在打电钻", accept: office, fixed: 说好了中午不施工 }
+  - { ago: 173h50m, from: 骆先生, home: 6号楼4单元 402, says: "6号楼4单元的单元门关不上", accept: 钱师傅, wait: 4h, fixed: 调了闭门器, rates: [4, 没有] }
+  - { ago: 172h23m, from: 晏先生, home: 1号楼2单元 102, says: "1号楼2单元六楼的楼道灯不亮了", accept: 赵师傅, wait: 2h, fixed: 换了灯泡, rates: [4, 没有] }
+  - { ago: 170h58m, from: 晏大爷, home: 11号楼4单元 702, says: "11号楼4单元楼道好几天没人打扫了", accept: 钱师傅, wait: 2h, fixed: 已经打扫, rates: [5, 没有] }
+  - { ago: 169h33m, from: 霍先生, home: 11号楼4单元 601, says: "11号楼门前的地砖翘起来了", accept: 赵师傅, wait: 2h, fixed: 重新铺好了, rates: [3, 没有] }
+  - { ago: 167h49m, from: 谭阿姨, home: 11号楼4单元 302, says: "11号楼4单元的单元门关不上", accept: 赵师傅, fixed: 调了闭门器 }
+  - { ago: 166h44m, from: 谭大爷, home: 2号楼3单元 502, says: "2号楼3单元楼道窗户关不上", accept: 钱师傅, fixed: 换了合页, rates: [4, 没有] }
+  - { ago: 164h59m, from: 卞先生, home: 8号楼1单元 602, says: "8号楼1单元楼道窗户关不上", accept: 钱师傅, wait: 2h, fixed: 换了合页, rates: [3, 没有] }
+  - { ago: 163h43m, from: 隋大爷, home: 10号楼1单元 301, says: "10号楼1单元门口的垃圾桶满了没人清", accept: 钱师傅, wait: 2h, fixed: 已经清运, rates: [4, 没有] }
+  - { ago: 162h14m, from: 陆大爷, home: 5号楼3单元 302, says: "5号楼3单元二楼的楼道灯不亮了", accept: 钱师傅, wait: 2h, fixed: 换了灯泡, rates: [4, 没有] }
+  - { ago: 160h15m, from: 侯女士, home: 11号楼2单元 702, says: "11号楼2单元四楼的楼道灯不亮了", accept: 赵师傅, wait: 4h, fixed: 换了灯泡 }
+  - { ago: 159h8m, from: 卞女士, home: 10号楼2单元 701, says: "10号楼2单元楼道窗户关不上", accept: 赵师傅, fixed: 换了合页 }
+  - { ago: 157h51m, from: 卢女士, home: 6号楼3单元 101, says: "6号楼3单元一楼大厅的灯一直闪", accept: 赵师傅, wait: 4h, fixed: 换了灯管, rates: [5, 没有] }
+  - { ago: 156h13m, from: 龙大爷, home: 12号楼3单元 302, says: "12号楼3单元楼梯扶手松了", accept: 赵师傅, fixed: 扶手加固好了, rates: [3, 没有] }
+  - { ago: 154h35m, from: 邱大爷, home: 12号楼3单元 401, says: "12号楼3单元的监控摄像头坏了", accept: 钱师傅, wait: 3h, fixed: 换了电源, rates: [3, 没有] }
+  - { ago: 152h55m, from: 邱阿姨, home: 8号楼2单元 701, says: "8号楼2单元门禁刷卡没反应", accept: 钱师傅, fixed: 换了读卡器, rates: [5, 没有] }
+  - { ago: 151h35m, from: 颜阿姨, home: 12号楼4单元 202, says: "12号楼4单元六楼的楼道灯不亮了", accept: 钱师傅, fixed: 换了灯泡, rates: [4, 没有] }
+  - { ago: 150h22m, from: 霍阿姨, home: 1号楼3单元 801, says: "1号楼3单元门口的台阶裂了", accept: 赵师傅, wait: 3h, fixed: 补好了 }
 
-  - ago: 251h
-    from: 靳先生
-    home: 7号楼2单元 301
-    says: 7号楼2单元的单元门关不上
-    accept: 钱师傅
-    fixed: 调了闭门器
-    rates: [4, 没有]
-
-  - ago: 240h
-    from: 柴女士
-    home: 9号楼2单元 402
-    says: 9号楼楼下的健身器材扶手松了
-    accept: 赵师傅
-    fixed: 螺丝都拧紧了
-    rates: [5, 没有]
-
-  - ago: 229h
-    from: 霍大爷
-    home: 1号楼1单元 102
-    says: 1号楼1单元门口的地砖翘起来了
-    accept: 赵师傅
-    fixed: 重新铺好了
-    rates: [3, 没有]
-
-  - ago: 218h
-    from: 翟女士
-    home: 8号楼1单元 601
-    says: 8号楼1单元电梯里的风扇不转了
-    accept: 钱师傅
-    fixed: 维保换了风扇
-    rates: [4, 没有]
-
-  - ago: 207h
-    from: 隋先生
-    home: 10号楼2单元 202
-    says: 10号楼2单元二楼的声控灯一直亮着不灭
-    accept: 赵师傅
-    fixed: 换了声控开关
-    rates: [5, 没有]
-
-  - ago: 196h
-    from: 卞阿姨
-    home: 11号楼1单元 401
-    says: 11号楼楼下的树枝挡住窗户了，请修剪一下
-    accept: 钱师傅
-    fixed: 修剪好了
-    rates: [3, 没有]
-
-  - ago: 188h
-    from: 窦先生
-    home: 5号楼2单元 701
-    says: 5号楼2单元门禁刷卡没反应
-    accept: 钱师傅
-    fixed: 换了读卡器
-    rates: [4, 没有]
-
-  - ago: 180h
-    from: 岳女士
-    home: 12号楼1单元 501
-    says: 12号楼楼下的长椅木板断了一根
-    accept: 赵师傅
-    fixed: 换了木板
-    rates: [5, 没有]
-
-  - ago: 173h
-    from: 晏大爷
-    home: 6号楼3单元 201
-    says: 6号楼3单元一楼的楼道灯一闪一闪的
-    accept: 赵师傅
-    fixed: 换了灯头
-    rates: [4, 没有]
-
-  - ago: 167h
-    from: 祁女士
-    home: 2号楼1单元 401
-    says: 2号楼1单元的楼梯扶手松动了
-    accept: 钱师傅
-    fixed: 加固好了
-    rates: [5, 没有]
-
-  - ago: 161h
-    from: 辛先生
-    home: 4号楼3单元 601
-    says: 4号楼3单元电梯关门特别慢
-    accept: 钱师傅
-    fixed: 维保调了门机
-    rates: [3, 没有]
-
+  # The present month.
   - ago: 146h
     from: 王阿姨
     home: 1号楼2单元 301

@@ -82,6 +82,15 @@ final class SampleOffice {
         assertThat(Integer.parseInt(
                         page("/inbox/figures/month").select(".tiles dd").get(0).text()))
                 .isGreaterThan(25);
+        Document figures = page("/inbox/figures");
+        assertThat(Integer.parseInt(
+                        figures.select("#period .tiles dd + dd a").getFirst().text()))
+                .as("the 30 days before")
+                .isGreaterThan(70);
+        assertThat(figures.select("#period [data-change=better] dt").eachText()).contains("满意率");
+        assertThat(figures.select("#outliers li").eachText())
+                .hasSizeBetween(1, 6)
+                .startsWith("现在有 1 件已经超时，还没办完");
     }
 
     private static List<String> residentsWho(SampleStory.Action action, List<SampleStory> stories) {

@@ -2,6 +2,7 @@
 import { on, one, request } from './dom.js';
 
 const INTERVAL = 15_000;
+const MAX_NOTIFICATIONS = 3;
 let alerts = [];
 let audio;
 let pending = null;
@@ -18,13 +19,13 @@ function sound(emergency) {
   }));
 }
 
-const kindOf = ({ emergency, passedOn }) => emergency ? 'emergency' : passedOn ? 'passed-on' : 'waiting';
+const kindOf = ({ emergency, today, passedOn }) => emergency ? 'emergency' : today ? 'today' : passedOn ? 'passed-on' : 'waiting';
 const linkOf = kind => one(`#alert-${kind}`);
 const mayAsk = () => window.Notification?.permission === 'default' && !localStorage.getItem('notifications-asked');
 
 function show() {
   document.title = (alerts.length ? `(${alerts.length}) ` : '') + document.title.replace(/^\(\d+\) /, '');
-  for (const kind of ['emergency', 'waiting', 'passed-on']) {
+  for (const kind of ['emergency', 'today', 'waiting', 'passed-on']) {
     const some = alerts.filter(each => kindOf(each) === kind);
     const link = linkOf(kind);
     const text = link.dataset.words.replace('#', some.length);
@@ -34,22 +35,28 @@ function show() {
   one('#alert-enable').hidden = !mayAsk() && audio?.state !== 'suspended';
 }
 
-function notify(alert) {
+async function notify(alert) {
   if (window.Notification?.permission !== 'granted' || /Android/.test(navigator.userAgent)) { return; }
   const link = linkOf(kindOf(alert));
-  new Notification(link.textContent, { body: alert.subject, tag: alert.id, requireInteraction: alert.emergency }).onclick = () => { focus(); link.click(); };
+  const body = await request(`${alert.path}/headline`, { signal: AbortSignal.timeout(2000) }).then(response => response.json())
+    .then(({ what, where }) => `${what}\n${where}`.trim(), () => alert.subject);
+  new Notification(link.textContent, { body, tag: alert.id, requireInteraction: alert.emergency }).onclick = () => {
+    focus();
+    link.href = alert.path;
+    link.click();
+  };
 }
 
 async function check(repeat) {
   // Without an answer the last known emergency goes on sounding.
   alerts = await request('/inbox/alerts').then(response => response.json()).catch(() => alerts);
   const heard = JSON.parse(sessionStorage.getItem('alerts')) ?? [];
-  const fresh = alerts.find(each => !heard.includes(each.id));
+  const fresh = alerts.filter(each => !heard.includes(each.id));
   const emergency = alerts.some(each => each.emergency);
   sessionStorage.setItem('alerts', JSON.stringify(alerts.map(each => each.id)));
-  if (fresh || repeat && emergency) { sound(emergency); }
+  if (fresh.length || repeat && emergency) { sound(emergency); }
   show();
-  if (fresh) { notify(fresh); }
+  fresh.slice(0, MAX_NOTIFICATIONS).forEach(notify);
 }
 
 if (one('#alerts')) {

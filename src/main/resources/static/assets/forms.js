@@ -1,5 +1,6 @@
 // Forms in the language of the page: the browser's own file buttons, calendars and messages speak that of the browser.
 import { all, create, on, one, reveal, toast } from './dom.js';
+import { showRefusal } from './dialogs.js';
 import { restoreChoices, shownChoices } from './picker.js';
 
 on('change', '.file input', field => {
@@ -78,7 +79,8 @@ on('focusin', '[data-picker]', async field => {
     navTitles: { days: 'yyyy · MMMM' },
     startDate: isNaN(value) ? field.form.elements.start?.picker?.selectedDates[0] ?? new Date(new Date().setHours(9, 0)) : value,
     selectedDates: isNaN(value) ? false : [value],
-    minDate: 'future' in field.dataset ? new Date() : '',
+    minDate: 'future' in field.dataset ? new Date() : field.dataset.min ?? '',
+    maxDate: field.dataset.max ?? '',
     timepicker: kind !== 'date', onlyTimepicker: kind === 'time', minutesStep: 5, autoClose: kind === 'date',
     position: `${field.getBoundingClientRect().top > innerHeight / 2 ? 'top' : 'bottom'} ${field.getBoundingClientRect().left > innerWidth - 260 ? 'right' : 'left'}`,
     onSelect: () => field.dispatchEvent(new Event('input', { bubbles: true }))
@@ -91,6 +93,9 @@ const forms = all('main:not(.workbench) form.stack');
 const formId = form => [form.getAttribute('action'), ...all('input[type=hidden]:not([name=_csrf])', form).map(field => field.value)].join(' ');
 const kept = JSON.parse(sessionStorage.getItem('forms')) ?? {};
 const rejected = one('#rejected');
+const refusal = one('main > .alert-danger, main .alert-danger[role=alert]');
+// The server opens the dialog of a form that it has refused.
+if (refusal && !rejected) { all('.dialog[open] > form').forEach(form => showRefusal(form, refusal.textContent)); }
 sessionStorage.removeItem('forms');
 reveal(document.getElementById(location.hash.slice(1)));
 for (const form of forms) {
@@ -98,6 +103,10 @@ for (const form of forms) {
   if (values && (rejected || !sent)) {
     restoreChoices(form, choices);
     restore(form, new URLSearchParams(values));
+  }
+  if (sent && refusal && !rejected && form.closest('.dialog')) {
+    showRefusal(form, refusal.textContent);
+    reveal(form);
   }
   if (sent && rejected) {
     const wrong = [...form.elements].find(field => field.name === new URLSearchParams(location.search).get('field'));
@@ -121,7 +130,8 @@ function restore(form, values) {
       field.checked = values.getAll(field.name).includes(field.value);
     } else if (values.has(field.name)) {
       field.value = values.get(field.name);
-      if (field.matches('input, textarea') && field.value !== field.defaultValue) { reveal(field); }
+      // A dialog would cover the page, so its text waits until it is opened.
+      if (field.matches('input, textarea') && field.value !== field.defaultValue && !form.closest('.dialog')) { reveal(field); }
     }
   }
 }

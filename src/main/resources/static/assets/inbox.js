@@ -1,7 +1,9 @@
 // The entry point of the staff's pages.
 import { all, one } from './dom.js';
+import './dialogs.js';
 import './forms.js';
 import './photos.js';
+import './sections.js';
 import './workbench.js';
 import './composer.js';
 import './keyboard.js';

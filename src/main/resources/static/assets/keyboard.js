@@ -1,5 +1,6 @@
 // Shortcuts, and the palette of Ctrl K.
 import { all, on, one, parse, request, suggest } from './dom.js';
+import { hasOpenDialog } from './dialogs.js';
 import { write } from './composer.js';
 import { detailReady, isBusy, neighbour, nextOpen, openDetail, showPane, unfold } from './workbench.js';
 
@@ -21,7 +22,7 @@ function offer(field) {
   const text = field.value.trim();
   const choice = (label, action) => ({ text: label.replace(/\s+/g, ' ').trim(), run() { one('#palette').close(); action(); } });
   const commands = [
-    ...all('#actions > form button, [data-set-mode]').map(button => choice(button.textContent, () => button.click())),
+    ...all('#actions > form button, #start-form button, [data-set-mode]').map(button => choice(button.textContent, () => button.click())),
     ...all('#panel details[id] > summary').map(each => choice(each.title || each.textContent, () => unfold(each.parentElement.id))),
     ...[...all('.top-nav a, #views a, .queue-search a'), ...all('a', one('#palette-pages').content)]
       .map(link => choice(link.textContent, () => link.isConnected ? link.click() : location.assign(link.getAttribute('href'))))
@@ -98,10 +99,10 @@ on('keydown', 'body', (body, event) => {
     showDialog('palette');
   } else if (event.key === 'Escape') {
     field?.blur();
-  } else if (!field && !modified && !event.altKey && !one('dialog[open]') && KEYS[event.key] && (localStorage.getItem('keys') !== 'off' || event.key === '?')) {
+  } else if (!field && !modified && !event.altKey && !hasOpenDialog() && KEYS[event.key] && (localStorage.getItem('keys') !== 'off' || event.key === '?')) {
     event.preventDefault();
     KEYS[event.key](event);
-  } else if (!field && !modified && !event.altKey && /^\d$/.test(event.key) && localStorage.getItem('keys') !== 'off') {
+  } else if (!field && !modified && !event.altKey && !hasOpenDialog() && /^\d$/.test(event.key) && localStorage.getItem('keys') !== 'off') {
     // A number or an address is typed straight into the search.
     one('#search')?.select();
     KEYS['/']();

@@ -72,6 +72,12 @@
   }
   window.addEventListener('focus', hasEnded);
   window.addEventListener('pageshow', function (event) { if (event.persisted) { hasEnded(); } });
+  // A late answer for a conversation that has left the page would put its resident's card above the next one.
+  // Events of a removed element do not reach the document, so the element itself must listen.
+  function dropIfRemoved(event) {
+    if (!event.target.isConnected && event.detail.requestConfig.verb === 'get') { event.preventDefault(); }
+  }
+  document.addEventListener('htmx:beforeRequest', function (event) { event.target.addEventListener('htmx:beforeOnLoad', dropIfRemoved); });
   // htmx would leave for the login page while somebody is typing.
   document.addEventListener('htmx:beforeOnLoad', function (event) {
     const ended = document.getElementById('ended');

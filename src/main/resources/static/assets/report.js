@@ -7,15 +7,54 @@ function fill(field, text) {
   if (isFree(field)) { Object.assign(field, { value: text, fromRegister: text }); }
 }
 
-// A place that the caller names counts for more than their home.
-on('change', '#words, #report-words', async ({ form, value }) => {
-  const suggested = await (await request(`/inbox/report-suggestion?${new URLSearchParams({ words: [...value].slice(0, 200).join('') })}`)).json();
+// A place that the caller names counts for more than their home. A suggestion follows the words, which may be half typed.
+async function suggest(form) {
+  const words = form.elements.words.value;
+  const suggested = await (await request('/inbox/report-suggestion', { cache: 'no-store', headers: { 'Report-Words': encodeURIComponent(words) } })).json();
+  if (words !== form.elements.words.value) { return; }
   for (const [name, text] of Object.entries(suggested)) {
-    if (text && isFree(form.elements[name])) { Object.assign(form.elements[name], { value: text, fromRegister: '', suggested: text }); }
+    const field = form.elements[name];
+    if (field.value === field.suggested || text && isFree(field)) { Object.assign(field, { value: text, fromRegister: '', suggested: text }); }
   }
   form.usualCategory = suggested.category;
   fitCategory(form);
-});
+}
+
+async function offerDuplicates(form) {
+  const list = one('[data-duplicates]', form);
+  if (!list) { return; }
+  const body = new URLSearchParams([...new FormData(form)].filter(([name]) => ['_csrf', 'words', 'place', 'category', 'urgent'].includes(name)));
+  const own = list.request = {};
+  const html = await (await request('/inbox/report-duplicates', { method: 'POST', body })).text();
+  // An unchanged list keeps its buttons, one of which may be under the pointer.
+  if (own === list.request && (html !== list.shown || !list.firstChild)) { Object.assign(list, { innerHTML: html, shown: html }); }
+}
+
+// It does not wait for a pause, because a clerk types for as long as the caller speaks.
+async function follow(field) {
+  const { form } = field;
+  form.hasNewWords ||= field.name === 'words';
+  form.hasChanged = true;
+  if (form.following) { return; }
+  form.following = true;
+  try {
+    while (form.isConnected && form.hasChanged) {
+      const { hasNewWords } = form;
+      Object.assign(form, { hasChanged: false, hasNewWords: false });
+      if (hasNewWords) { await suggest(form); }
+      await offerDuplicates(form);
+      await new Promise(done => { setTimeout(done, 400); });
+    }
+  } catch {
+    // The next change tries again, so that no guess from half a sentence stays.
+    form.hasNewWords = true;
+  } finally {
+    form.following = false;
+  }
+}
+for (const type of ['input', 'change']) {
+  on(type, ':is(#report-form, #more-report) :is([name=words], [name=place], [name=category], [name=urgent])', follow);
+}
 
 // The categories know no fainting or fire, so their guess would mislead whoever gets the alarm.
 function fitCategory(form) {
@@ -62,6 +101,7 @@ function showDanger(form, { kind, alarm, advice = '' }) {
     Object.assign(urgent, { checked: false, byDanger: false });
   }
   fitCategory(form);
+  follow(urgent);
 }
 
 on('input', 'form', watchForDanger);
@@ -92,11 +132,12 @@ async function offerCallers(form) {
   const only = callers.length === 1 ? callers[0] : { name: '', place: '' };
   // Somebody may be about to type into the field that has the cursor.
   [name, place].filter(field => field !== document.activeElement).forEach(field => fill(field, only[field.name]));
+  follow(place);
   const list = one('#callers', form);
   list.hidden = !callers.length;
   list.replaceChildren(list.firstChild, ...callers.map(caller => create('button', {
     type: 'button',
     textContent: `${caller.name} ${caller.place}`,
-    onclick: () => { place.value = caller.place; fill(name, caller.name); }
+    onclick: () => { place.value = caller.place; fill(name, caller.name); follow(place); }
   })));
 }

@@ -1,5 +1,6 @@
 // The workbench: the queue stays while a ticket or resident opens in the detail pane. Each is also a page of its own.
 import { all, create, on, one, parse, request, reveal, toast } from './dom.js';
+import { showRefusal } from './dialogs.js';
 import './report.js';
 
 const detail = one('#detail');
@@ -109,7 +110,8 @@ function restoreUnsent() {
     });
     form.dataset.liveIgnore = '';
     unsent.delete(formId(form));
-    reveal(form);
+    // A dialog would cover the page, so its text waits until it is opened.
+    if (!form.closest('.dialog')) { reveal(form); }
   }
   detail.dataset.mode = one('#note')?.value ? 'note' : 'reply';
 }
@@ -140,7 +142,7 @@ export function unfold(id) {
   showPane('panel');
   reveal(part);
   part.scrollIntoView({ block: 'nearest' });
-  focusField(part, 'textarea, button, select, input:not([type])');
+  focusField(part, 'textarea, button, select, input:is([role], :not([type]))');
 }
 
 /** A phone's keyboard would cover the form. */
@@ -210,6 +212,7 @@ async function submit(form, button) {
   }
   const focused = document.activeElement;
   const typedSince = texts.filter(([field, sent]) => field.value !== sent).map(([field, sent]) => [field, field.value.replace(sent, '')]);
+  showRefusal(form, form.closest('.dialog') && problem?.textContent);
   if (problem) { form.dataset.liveIgnore = ''; } else { clear(form, inDetail); }
   if (!inDetail) { delete form.dataset.liveIgnore; }
   if (path === shown) {
@@ -234,6 +237,7 @@ function clear(form, fold) {
   delete form.dataset.liveIgnore;
   one(':focus', form)?.blur();
   if (fold) { form.closest('details')?.removeAttribute('open'); }
+  one('[data-duplicates], .merge-sure', form)?.replaceChildren();
 }
 
 function undoButton(form) {
@@ -307,8 +311,12 @@ if (detail) {
     sessionStorage.setItem('unsent', JSON.stringify([...unsent]));
   });
   on('submit', '[action="/logout"]', () => { detail.replaceChildren(); unsent.clear(); });
-  on('click', '#panel details:not(.editable, [open]) > summary', summary => setTimeout(() => focusField(summary.parentElement, 'textarea, input:not([type])')));
-  on('click', '.editable > summary, #save-view > summary', summary => setTimeout(() => fieldsOf(summary.parentElement)[0].focus()));
+  on('click', '.actions > details:not(.menu, [open]) > summary', summary => setTimeout(() => focusField(summary.parentElement, 'textarea, input:not([type])')));
+  on('click', '.editable > summary, #save-view > summary', summary => setTimeout(() => focusField(summary.parentElement, 'textarea, button, select, input')));
+  // One fact is changed at a time, so that its form stays in view.
+  document.addEventListener('toggle', ({ target }) => {
+    if (target.matches('.editable[open]')) { all('.editable[open]').filter(other => other !== target).forEach(other => { other.open = false; }); }
+  }, true);
   restoreUnsent();
   markRows();
   unfold(location.hash.slice(1));

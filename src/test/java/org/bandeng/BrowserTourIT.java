@@ -61,7 +61,7 @@ class BrowserTourIT {
             desk.press("接单");
             phone.awaitWords("#chat", "已接单");
             desk.awaitWords(".panel-title", "已接单");
-            desk.press("办结…");
+            desk.click("#more-resolve > summary");
             desk.type("#resolve-note", "楼道灯已换新灯泡");
             desk.photograph("ticket-desktop");
             desk.press("办结");

@@ -29,7 +29,7 @@ class ComplaintPageIT extends CompanyStories {
             browser.click("[data-set-pane=panel]");
             browser.photograph("complaint-phone");
             assertThat(browser.overflow()).isZero();
-            browser.click("#more-hand-over .btn");
+            browser.click("#more-hand-over button");
 
             browser.awaitWords(".history", "已经请长庆物业处理");
         }

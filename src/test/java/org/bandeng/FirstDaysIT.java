@@ -88,7 +88,7 @@ class FirstDaysIT {
     private static void theDirectoryIsTakenIn(Browser desk, Path folder) throws Exception {
         Path places = Files.writeString(folder.resolve("places.csv"), PLACES, StandardCharsets.UTF_8);
         Path people = Files.writeString(folder.resolve("people.csv"), PEOPLE, StandardCharsets.UTF_8);
-        desk.go(program.address() + "/inbox/directory");
+        desk.go(program.address() + "/inbox/directory").click("#import > summary");
         choose(desk, "#files", places, people);
         desk.press("看看会改什么");
         desk.awaitWords("table.changes", "桂花苑 1号楼 2单元");

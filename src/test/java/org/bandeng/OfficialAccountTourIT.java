@@ -60,7 +60,7 @@ class OfficialAccountTourIT {
             desk.press("发送");
             phone.awaitPicture(".chat-bubble[data-from=account] img");
             desk.awaitPicture("#thread .said-staff img");
-            desk.press("办结…");
+            desk.click("#more-resolve > summary");
             desk.type("#resolve-note", "楼道灯已换新灯泡");
             desk.press("办结");
             phone.awaitWords("#chat", "已办结");

@@ -79,13 +79,13 @@ class PrivateWordsInFormsIT extends CompanyStories {
             new Select(browser.find("#category")).selectByValue("parking");
             browser.type("#words", "举报物业保安私收停车费，别让物业知道");
             browser.fill("#place", HOME);
-            browser.click("#report-form [type=submit]");
+            browser.click("#report-form .btn-primary");
 
             browser.awaitWords("#problem", "还没有登记");
             assertThat(program.rows("select id from ticket")).isEmpty();
 
             browser.click("[name=company-may-read]");
-            browser.click("#report-form [type=submit]");
+            browser.click("#report-form .btn-primary");
 
             browser.awaitWords(".panel-place", "石油北苑3号楼");
             assertThat(program.rows("select id from ticket where category = 'parking'"))

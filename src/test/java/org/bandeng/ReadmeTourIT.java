@@ -112,7 +112,7 @@ class ReadmeTourIT {
         }
         desk.resize(Browser.DESKTOP);
         browse("议事", "数字");
-        desk.follow(told("给街道的月报"));
+        desk.follow(told("月报"));
         desk.awaitWords("body", "虚构示例");
         vote("邻居", "我住3号楼2单元302", "投票", "1");
 

@@ -88,7 +88,7 @@ class SandboxTourIT {
         phone.awaitWords("#chat", "已接单");
         desk.awaitWords(".panel-title", "已接单");
         desk.photograph("tour-inbox");
-        desk.press("办结…");
+        desk.click("#more-resolve > summary");
         desk.type("#resolve-note", "换了灯泡");
         desk.press("办结");
         phone.awaitWords("#chat", "已办结：换了灯泡");
@@ -113,9 +113,7 @@ class SandboxTourIT {
         desk.follow("照明报修");
         desk.awaitWords("#report", "没有错，可以发布");
         assertThat(desk.text("#report")).doesNotContain("不成立");
-        desk.press("改一句话");
-        desk.fill("#reword textarea", "灯在哪里？");
-        desk.press("写进草稿");
+        desk.fill("#lines textarea", "灯在哪里？");
         desk.press("发布");
         desk.awaitWords("main", "已发布");
         phone.says("报修灯");

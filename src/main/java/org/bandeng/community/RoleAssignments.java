@@ -199,9 +199,15 @@ public final class RoleAssignments {
 
     /** Returns all reachable staff whose roles cover a place, smallest area first. */
     public List<StaffMember> staffCovering(@Nullable Place place, PlaceDirectory directory) {
+        return everybodyCovering(place, directory).stream()
+                .filter(StaffMember::isReachable)
+                .toList();
+    }
+
+    /** Like {@link #staffCovering}, with those who must be told by telephone. */
+    public List<StaffMember> everybodyCovering(@Nullable Place place, PlaceDirectory directory) {
         return byRole.values().stream()
                 .flatMap(List::stream)
-                .filter(areaRole -> areaRole.holder().isReachable())
                 .map(areaRole -> areaSize(areaRole, place, directory).map(size -> Map.entry(size, areaRole)))
                 .flatMap(Optional::stream)
                 .sorted(Comparator.comparing(Map.Entry<Integer, AreaRole>::getKey)

@@ -120,6 +120,14 @@ public class QueueRepository {
                         order by urgent desc, id desc limit 1) t on true)
             """.formatted(DangerQuestions.UNANSWERED);
 
+    /** Selects the tickets, open or not, that wait for a follow-up call or mention the reader. */
+    private static final String CALLED = """
+            , called as (
+                select ticket_id, 'callback' as reason, created_at as since, assignee_id as owner_id from ticket_task where $4 and done_at is null and kind = 'call-back'
+                union all select ticket_id, 'mentioned', m.at, staff_id from ticket_mention m left join ticket_seen s using (staff_id, ticket_id)
+                where staff_id = $3 and (s.at is null or s.at < m.at))
+            """;
+
     private final Sql sql;
     private final Clock clock;
 
@@ -156,8 +164,8 @@ public class QueueRepository {
         return query(
                 QueueEntry.class,
                 reader,
-                CONVERSATIONS + """
-                , viewed as not materialized (select * from (select *, assignee_id as owner_id from tickets where open) t where %1$s),
+                CONVERSATIONS + CALLED + """
+                        , viewed as not materialized (select * from (select *, assignee_id as owner_id from tickets where open) t where %1$s),
                 candidates as (
                     select * from conversations where %1$s and (reason <> 'talking' or ticket_id is null)
                     union all (select id, resident_id, 'urgent', opened_at, null, owner_id from viewed where urgent order by opened_at limit $6)
@@ -168,11 +176,7 @@ public class QueueRepository {
                     union all (select id, resident_id, 'late', missed, null, owner_id from viewed where due_at <= $5 and missed is not null order by due_at limit $6)
                     union all (select id, resident_id, 'soon', due_at, null, owner_id from viewed where remind_at is null and status <> 'waiting' order by due_at limit $6)
                     union all (select id, resident_id, 'none', opened_at, null, owner_id from viewed order by opened_at desc limit $6)
-                    union all select id, resident_id, reason, since, null, assignee_id from (
-                        select ticket_id, 'callback' as reason, created_at as since, assignee_id as owner_id from ticket_task where $4 and done_at is null and kind = 'call-back'
-                        union all select ticket_id, 'mentioned', m.at, staff_id from ticket_mention m left join ticket_seen s using (staff_id, ticket_id)
-                            where staff_id = $3 and (s.at is null or s.at < m.at)) called
-                        join tickets on id = ticket_id where %1$s),
+                    union all select id, resident_id, reason, since, null, assignee_id from called join tickets on id = ticket_id where %1$s),
                 page as (
                     select *, null as title, row_number() over (order by rank, case when reason <> 'none' then since end, since desc, ticket_id desc) as position
                     from (select distinct on (ticket_id, resident_id) *, array_position($7::text[], reason) as rank from candidates order by ticket_id, resident_id, rank) entries
@@ -322,26 +326,36 @@ public class QueueRepository {
                         flat.room()));
     }
 
+    /** Counts the same rows that {@link #queue} lists. */
     public Mono<Counts> counts(Reader reader) {
-        return query(Counts.class, reader, CONVERSATIONS + """
-                select (select count(*) from (select from tickets where open limit $6) t) + count(distinct resident_id) as open,
-                    (select count(*) from (select from tickets where open and assignee_id = $3 limit $6) t) + count(distinct resident_id) filter (where owner_id = $3) as mine,
-                    (select count(*) from (select from tickets where open and assignee_id is null limit $6) t) + count(distinct resident_id) filter (where owner_id is null) as unassigned,
+        return query(Counts.class, reader, CONVERSATIONS + CALLED + """
+                , listed as (select bool_or(owner_id = $3) as mine, bool_or(owner_id is null) as unassigned from (
+                    select ticket_id, resident_id, owner_id from conversations where reason <> 'talking' or ticket_id is null
+                    union all (select id, resident_id, assignee_id from tickets where open limit $6)
+                    union all (select id, resident_id, assignee_id from tickets where open and assignee_id = $3 limit $6)
+                    union all (select id, resident_id, assignee_id from tickets where open and assignee_id is null limit $6)
+                    union all (select id, resident_id, assignee_id from tickets where complained_at is not null limit $6)
+                    union all select id, resident_id, owner_id from called join tickets on id = ticket_id) reasons
+                    group by ticket_id, resident_id)
+                select count(*) as open, count(*) filter (where mine) as mine, count(*) filter (where unassigned) as unassigned,
                     (select count(*) from with_staff where passed_on) as passed_on,
                     (select count(*) from (select from tickets where open and (late_since is not null or due_at <= $5) and missed is not null limit $6) t) as overdue
-                from conversations where ticket_id is null""", MAX_COUNT).next();
+                from listed""", MAX_COUNT)
+                .next();
     }
 
     /**
-     * Returns the latest 100 unaccepted emergencies, then 100 waiting residents, those with passed-on words last. A wait alerts anew when the resident asks for
+     * Returns the latest 100 unaccepted emergencies, as many matters for today, then 100 waiting residents, those with passed-on words last. A wait alerts anew when the resident asks for
      * a person, and for further words that fit nothing, which may be a cry for help.
      */
     public Flux<Alert> alerts(Reader reader) {
         return query(Alert.class, reader, """
-                (select number::text as id, true as emergency, false as passed_on, '/inbox/tickets/' || number as path, number || ' ' || title as subject
+                (select number::text as id, true as emergency, false as today, false as passed_on, '/inbox/tickets/' || number as path, number || ' ' || title as subject
                     from tickets where open and urgent and status in ('opened', 'dispatched') order by opened_at desc limit 100)
+                union all (select number || ' today', false, true, false, '/inbox/tickets/' || number, number || ' ' || title
+                from tickets where open and priority = 'today' and not urgent and status in ('opened', 'dispatched') order by opened_at desc limit 100)
                 union all (select id || '@' || extract(epoch from greatest(since, requested_at,
-                    (select max(created_at) from message where resident_id = w.id and ticket_id is null and interpretation like '%"unknown-words"%'))), false, passed_on, coalesce(
+                    (select max(created_at) from message where resident_id = w.id and ticket_id is null and interpretation like '%"unknown-words"%'))), false, false, passed_on, coalesce(
                     (select '/inbox/tickets/' || number from tickets t where t.resident_id = w.id and open order by urgent desc, id desc limit 1), '/inbox/residents/' || id), ''
                     from with_staff w where waits order by passed_on, since desc limit 100)""");
     }

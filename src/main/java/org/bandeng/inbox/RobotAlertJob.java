@@ -40,6 +40,7 @@ class RobotAlertJob {
 
     private Mono<Void> announceDue() {
         return queue.alerts(new QueueRepository.Reader(TicketVisibility.ALL, true))
+                .filter(alert -> !alert.today())
                 .collectList()
                 .flatMap(this::claim)
                 .filter(due -> !due.isEmpty())

@@ -14,6 +14,10 @@ public record Step(String name, boolean done, String state, String found, String
 
     private static final Set<String> WITH_WECHAT = Set.of("api", "callback", "menu", "templates", "qr", "test");
 
+    /** Residents' reports reach somebody without these. */
+    private static final Set<String> OPTIONAL =
+            Set.of("facts", "register", "qr", "staff", "second-factor", "model", "wecom");
+
     static Step of(String name, boolean done, Object found, String link) {
         return new Step(name, done, done ? "done" : "todo", found.toString(), link);
     }
@@ -26,6 +30,11 @@ public record Step(String name, boolean done, String state, String found, String
     /** Returns a step that needs nothing more, for a reason that has a text of its own. */
     Step settledBy(String reason) {
         return new Step(name, true, reason, found, link);
+    }
+
+    /** A failing 企业微信 keeps work from staff, so it counts although nobody has to connect one. */
+    public boolean isRequired() {
+        return !OPTIONAL.contains(name) || (name.equals("wecom") && !done);
     }
 
     /** Returns whether the step involves WeChat: the real platform if it is connected, otherwise the sandbox's simulation. */

@@ -8,6 +8,7 @@ import org.bandeng.chinese.Excerpt;
 import org.bandeng.community.ResidentId;
 import org.bandeng.community.StaffId;
 import org.bandeng.data.ValidationException;
+import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.price.Price;
 import org.bandeng.ticket.price.PriceRepository;
 import org.springframework.stereotype.Service;
@@ -27,6 +28,7 @@ public class TicketRelations {
     private final SharedTickets shared;
     private final Reassignments reassignments;
     private final PriceRepository prices;
+    private final PublishedDialogs dialogs;
 
     /**
      * Merges a duplicate into another ticket. The duplicate's reporters become followers of the target, which also gets
@@ -51,6 +53,40 @@ public class TicketRelations {
                             ? mergeInto(other, ticket, who)
                             : mergeInto(ticket, other, who));
         });
+    }
+
+    /**
+     * Registers a report as a duplicate of an open ticket, so that no second repairer is sent. It keeps a number and its words, and
+     * {@link #unmerge} can set it free.
+     *
+     * @return the new ticket, which has ended; fails like {@link #merge}, and if the open ticket's readers may not read the report
+     */
+    @Transactional
+    public Mono<Ticket> openAsDuplicate(NewTicket report, TicketNumber into, StaffId staff) {
+        Actor who = Actor.staff(staff);
+        return ticketService
+                .lockAndLoad(into)
+                .filter(target -> target.allows(TicketAction.JOIN))
+                .switchIfEmpty(ValidationException.error("join-ended"))
+                .flatMap(target -> ticketService
+                        .openUnassigned(report, who)
+                        .doOnNext(duplicate ->
+                                ValidationException.require(!isMorePrivate(duplicate, target), "join-private", ""))
+                        .flatMap(duplicate -> mergeInto(duplicate, target, who)
+                                .flatMap(kept -> priorities.raiseTo(
+                                        kept,
+                                        report.today() ? Labels.Priority.TODAY : Labels.Priority.NORMAL,
+                                        Actor.NEIGHBOUR))
+                                .then(tickets.find(duplicate.id()))));
+    }
+
+    /** One click shows no warning, so it must not give a company or a neighbour's repairer what the report's own category keeps from them. */
+    private boolean isMorePrivate(Ticket report, Ticket target) {
+        Confidentiality confidentiality = Confidentiality.of(dialogs.scripts());
+        return (confidentiality.covers(report) && !confidentiality.covers(target))
+                || (report.company() == null
+                        && target.company() != null
+                        && !report.category().equals(target.category()));
     }
 
     private Mono<Ticket> mergeInto(Ticket duplicate, Ticket kept, Actor who) {

@@ -58,10 +58,25 @@ public class TicketService {
 
     /** Opens a ticket and dispatches it by the routing rules. If no rule matches, it goes to the community's dispatchers. */
     public Mono<Ticket> open(NewTicket ticket, Actor actor) {
+        return marked(ticket).flatMap(marked -> open(marked, actor, AssignmentPolicy::byRule));
+    }
+
+    /** Opens a ticket at the office of its rule, and calls nobody. The office would be asked about a matter for today, so it is not one. */
+    Mono<Ticket> openUnassigned(NewTicket ticket, Actor actor) {
+        return marked(ticket.forAnyDay())
+                .flatMap(marked -> open(marked, actor, (policy, criteria) -> {
+                    Assignment usual = policy.byRule(criteria)
+                            .map(AssignmentPolicy.RoutingDecision::assignment)
+                            .orElseGet(() -> policy.atDispatchers(criteria));
+                    return Optional.of(
+                            new AssignmentPolicy.RoutingDecision(usual.withAssignee(null), ChangeReason.ROUTED));
+                }));
+    }
+
+    private Mono<NewTicket> marked(NewTicket ticket) {
         return reassignments
                 .loadAssignmentPolicy()
-                .map(policy -> complaints.isComplaint(ticket, policy))
-                .flatMap(complaint -> open(ticket.asComplaint(complaint), actor, AssignmentPolicy::byRule));
+                .map(policy -> ticket.asComplaint(complaints.isComplaint(ticket, policy)));
     }
 
     Mono<Ticket> open(
@@ -373,12 +388,18 @@ public class TicketService {
 
     /** Fails if a subtask is open or a required photo is missing. */
     public Mono<Void> checkResolvable(Ticket ticket, TicketCommand ticketCommand) {
-        boolean needsPhoto = ticketCommand.outcome() != Resolution.EXPLAINED
-                && rules.routing().photo().contains(ticket.category());
         return store.countOpenSubtasks(ticket.id())
                 .flatMap(open -> open > 0 ? Mono.error(new TasksOpenException(ticket.number(), open)) : Mono.just(open))
-                .flatMap(none -> needsPhoto ? resolutionPhotos.getObject().hasPhoto(ticket) : Mono.just(true))
-                .flatMap(shown -> shown ? Mono.empty() : Mono.error(new PhotoMissingException(ticket.number())));
+                .filter(_ -> ticketCommand.outcome() != Resolution.EXPLAINED)
+                .flatMap(_ -> lacksPhoto(ticket))
+                .flatMap(lacks -> lacks ? Mono.error(new PhotoMissingException(ticket.number())) : Mono.empty());
+    }
+
+    /** Returns whether the ticket needs a photo of the work before it can count as fixed. */
+    public Mono<Boolean> lacksPhoto(Ticket ticket) {
+        return rules.routing().photo().contains(ticket.category())
+                ? resolutionPhotos.getObject().hasPhoto(ticket).map(shown -> !shown)
+                : Mono.just(false);
     }
 
     /** Resumes the ticket if it was on hold for the resident. Words are no answer to a quote. */

@@ -50,7 +50,7 @@ class LeaveIT extends StaffedOffice {
         assertThat(ticket(accepted).assignee()).isEqualTo(zheng.id());
         assertThat(push(dispatcher, "郑师傅请假了")).contains(day(5), "编号 " + accepted, "正好在假里");
         assertThat(ticket(lamp("松风苑3号楼1单元")).assignee()).isEqualTo(feng.id());
-        assertThat(page("/inbox/tickets/" + offered).text()).contains("郑师傅 电工 · 请假，" + day(5) + "回来");
+        assertThat(page("/inbox/tickets/" + offered).text()).contains("郑师傅 管这类事 电工 · 请假，" + day(5) + "回来");
         assertThat(page("/inbox").select("#away-" + zheng.id().value()).text()).contains("手上 1 单");
 
         feng.chat().says("转派 " + offered + " 我手上活太多了");

@@ -219,7 +219,7 @@ class RegisterAtTheDeskIT extends EmptyOffice {
             browser.awaitWords("#callers", "沈玉梅");
             assertThat(browser.find("#place").getDomProperty("value")).matches("春晖苑31.*1单元101");
             browser.fill("#place", "31号楼1单元");
-            browser.click("#report-form [type=submit]");
+            browser.click("#report-form .btn-primary");
             browser.awaitWords("#which-compound", "秋实苑");
             assertFits(browser, "register-report");
             browser.click("[name=compound][value=春晖苑]");

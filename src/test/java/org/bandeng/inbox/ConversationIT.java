@@ -108,10 +108,10 @@ class ConversationIT {
                 .orElseThrow();
         Document both = page(asked);
 
-        assertThat(both.select(".merge-sure").text()).contains("10号楼3单元", "9号楼2单元", "确实是一件事");
+        assertThat(both.select(".merge-sure").text()).contains("10号楼3单元", "9号楼2单元", "是不是一件事");
         assertThat(program.value("select status from ticket where number = " + one))
                 .isEqualTo("dispatched");
-        clerk.submit(both, address + "/merge", Map.of("sure", "true"));
+        clerk.submit(both, address + "/merge", Map.of("other", other.toString(), "sure", "true"));
         assertThat(program.value("select status from ticket where number = " + one))
                 .isEqualTo("merged");
     }

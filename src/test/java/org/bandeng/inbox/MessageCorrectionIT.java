@@ -227,6 +227,19 @@ class MessageCorrectionIT {
     }
 
     @Test
+    void aReadingShowsByItselfOnlyWhereTheBotWasUnsure() throws Exception {
+        long sure = says(AT_HOME);
+        says("不用来修了，撤了吧");
+
+        Document page = page(clerk, "/inbox/residents/" + resident);
+        assertThat(page.select(".understood > .understood-bot").eachText())
+                .singleElement()
+                .asString()
+                .contains("撤回");
+        assertThat(page.select("#correct-" + sure + " .understood-bot").text()).contains("给工单留言");
+    }
+
+    @Test
     void theBotsOwnAdviceIsNotShownAsUnclear() throws Exception {
         says("再不来我就砸了");
 
@@ -244,10 +257,8 @@ class MessageCorrectionIT {
         Clerk handler = loggedIn(Role.HANDLER, List.of());
         Clerk elsewhere = loggedIn(Role.DISPATCHER, List.of("幸福里5号楼"));
 
-        assertThat(page(handler, "/inbox/residents/" + resident)
-                        .select(".understood")
-                        .text())
-                .contains("给工单留言")
+        assertThat(page(handler, "/inbox/residents/" + resident).text())
+                .contains(AT_HOME)
                 .doesNotContain("理解错了");
         assertThat(handler.get(path(message)).statusCode()).isEqualTo(403);
         assertThat(elsewhere.get(path(message)).statusCode()).isEqualTo(404);

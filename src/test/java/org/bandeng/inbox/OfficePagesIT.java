@@ -16,6 +16,7 @@ import org.bandeng.support.TestResident;
 import org.bandeng.ticket.TicketNumber;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
+import org.jsoup.select.Elements;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,16 +40,33 @@ class OfficePagesIT {
         return Jsoup.parse(answer.body());
     }
 
+    private Elements chapters() throws Exception {
+        Elements chapters = new Elements();
+        for (String chapter : page("/inbox/manual").select("main h2 a").eachAttr("href")) {
+            chapters.add(page(chapter));
+        }
+        return chapters;
+    }
+
+    private void assertLeadsSomewhere(String link) throws Exception {
+        String[] parts = link.split("#", 2);
+        Document target = page(parts[0]);
+        if (parts.length > 1) {
+            assertThat(target.getElementById(parts[1])).as(link).isNotNull();
+        }
+    }
+
     @Test
     void everyTileLeadsToItsHelpAndTheManualLeadsBack() throws Exception {
-        Document manual = page("/inbox/manual");
         for (String tile : page("/inbox/settings").select(".settings a").eachAttr("href")) {
-            String anchor = page(tile).select("#help").attr("href").replace("/inbox/manual", "");
-            assertThat(anchor).as(tile).isNotEqualTo("#daily");
-            assertThat(manual.select(anchor)).as(tile).hasSize(1);
+            Document settings = page(tile);
+            String help = settings.select("#help").attr("href");
+            assertThat(settings.select(".sidebar [aria-current]").attr("href")).isEqualTo(tile);
+            assertThat(help).as(tile).doesNotEndWith("#daily");
+            assertLeadsSomewhere(help);
         }
-        for (String link : Set.copyOf(manual.select("main a:not([href^=#])").eachAttr("href"))) {
-            assertThat(page(link).text()).as(link).doesNotContain("??");
+        for (String link : Set.copyOf(chapters().select("main a").eachAttr("href"))) {
+            assertLeadsSomewhere(link);
         }
         assertThat(page("/inbox/faq/unanswered").select("main h2").eachText()).startsWith("没答上的问题");
     }
@@ -63,11 +81,8 @@ class OfficePagesIT {
                 .contains("daily", "phone-report", "merge", "leave", "move-car", "erase", "system")
                 .contains("opening", "people", "routing", "register")
                 .contains("notices", "topics", "figures", "answers", "scripts");
-        assertThat(manual.select("main a[href^=#]").eachAttr("href"))
-                .isNotEmpty()
-                .map(link -> link.substring(1))
-                .isSubsetOf(ids);
-        assertThat(manual.select("main img").eachAttr("src"))
+        assertThat(chapters().select("main").text()).doesNotContainPattern("\\.yaml|/inbox");
+        assertThat(chapters().select("main img").eachAttr("src"))
                 .isNotEmpty()
                 .allSatisfy(picture -> assertThat(clerk.get(picture).headers().firstValue("content-type"))
                         .contains("image/png"));

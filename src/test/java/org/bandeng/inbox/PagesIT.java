@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bandeng.community.ScopeRepository;
 import org.bandeng.community.StaffMember;
@@ -47,6 +48,8 @@ class PagesIT {
     private static final Dimension PC = new Dimension(1440, 900);
     private static final Dimension PHONE = new Dimension(390, 844);
     private static final List<String> LAID_OUT_ANEW = List.of("login", "inbox", "ticket", "resident", "staff", "topic");
+
+    private static final Pattern FILE_OR_QUERY = Pattern.compile("\\w\\.(?:yaml|md|csv)\\b|[?&]\\w+=");
 
     private final TestProgram program = TestEnvironment.program();
     private final FakeWeChat weChat = TestEnvironment.weChat();
@@ -99,6 +102,7 @@ class PagesIT {
         pages.put("organisations", "/inbox/organisations");
         pages.put("settings", "/inbox/settings");
         pages.put("manual", "/inbox/manual");
+        pages.put("chapter", "/inbox/manual/daily");
         pages.put("announcements", "/inbox/announcements");
         pages.put("dialogs", "/inbox/dialogs");
         pages.put("dialog", "/inbox/dialogs/lighting.yaml");
@@ -232,6 +236,7 @@ class PagesIT {
                 browser.logIn("admin");
                 browser.find("main.workbench");
                 browser.go(program.address() + "/inbox/directory");
+                browser.click("#import > summary");
                 browser.find("#files").sendKeys(file.toString());
                 browser.script("document.querySelector('#files').form.submit()");
                 browser.find(".changes");
@@ -248,6 +253,9 @@ class PagesIT {
         browser.find("main");
         if (browser.text("body").contains("??")) {
             found.put(name, "a text is missing");
+        }
+        if (FILE_OR_QUERY.matcher(browser.text("body")).find()) {
+            found.put(name, "shows a file name or a query string");
         }
         browser.photograph(name + "-" + screen.width);
         weights.add("%s\t%d\t%s".formatted(name, screen.width, browser.weight()));

@@ -138,7 +138,8 @@ class TicketWorkIT {
         does(number, "priority", Map.of("priority", "high"));
         does(number, "note", Map.of("note", "这家要先打电话"));
 
-        assertThat(page(number).selectFirst(".panel-title").text()).contains("优先", "独居老人", "老客户");
+        assertThat(page(number).select(".panel-title, #ticket-tags .badge").text())
+                .contains("优先", "独居老人", "老客户");
         assertThat(row(number).get("tags")).isEqualTo(new String[] {"独居老人", "老客户"});
         assertThat(weChat.pushesTo(auntLi.openId())).noneMatch(text -> text.contains("这家要先打电话"));
         does(number, "progress", Map.of("note", "配件到了"));

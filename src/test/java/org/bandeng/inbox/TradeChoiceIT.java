@@ -64,7 +64,7 @@ class TradeChoiceIT {
 
         assertThat(page(path).select("#trade-form")).isEmpty();
         assertThat(page(reported("5号楼1单元楼道灯不亮")).select(".panel-owner").text()).contains("郭长顺");
-        assertThat(page("/inbox/routing").select(".trades [value=郭长顺]")).hasSize(1);
+        assertThat(page("/inbox/routing").select("#table-trades [value=郭长顺]")).hasSize(1);
 
         clerk.submit(page(path), path + "/trade/undo", Map.of());
 

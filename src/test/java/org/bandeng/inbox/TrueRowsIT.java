@@ -164,7 +164,7 @@ class TrueRowsIT extends TownStories {
     void routingNamesEveryCategoryInEnglish() throws Exception {
         clerk.get("/language?to=en");
 
-        assertThat(page("/inbox/routing").select(".trades tbody th"))
+        assertThat(page("/inbox/routing").select("#table-trades .table-cells .cell-kind"))
                 .isNotEmpty()
                 .noneMatch(cell -> cell.ownText().matches(".*\\p{IsHan}.*"));
     }

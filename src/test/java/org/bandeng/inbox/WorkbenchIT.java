@@ -137,10 +137,10 @@ class WorkbenchIT extends TownStories {
         focused("bulk-words").sendKeys("换了声控开关");
         desk.photograph("bulk-resolve");
         desk.keys("\n");
-        assertThat(desk.awaitWords("main.list", "会办 2 条")).contains("要现场照片");
+        assertThat(desk.awaitWords("main.column", "会办 2 条")).contains("要现场照片");
         desk.photograph("bulk-resolve-preview");
         desk.find("button:focus").sendKeys("\n");
-        desk.awaitWords("main.list", "办了 2 条");
+        desk.awaitWords("main.column", "办了 2 条");
 
         hears(reporters.get(0), "换了声控开关");
         hears(reporters.get(1), "换了声控开关");
@@ -164,11 +164,11 @@ class WorkbenchIT extends TownStories {
         desk.awaitWords("#passed-on", "2");
         await().until(() -> desk.address().endsWith("/" + idOf(writers.get(1))));
         desk.keys("xjxe");
-        desk.awaitWords("main.list", "会办 2 条");
+        desk.awaitWords("main.column", "会办 2 条");
         desk.photograph("bulk-done");
         desk.find("button:focus").sendKeys("\n");
 
-        desk.awaitWords("main.list", "办了 2 条");
+        desk.awaitWords("main.column", "办了 2 条");
         assertThat(program.rows("select 1 from resident where with_staff_since is not null"))
                 .isEmpty();
     }
@@ -338,7 +338,10 @@ class WorkbenchIT extends TownStories {
         TestResident.of(program).says("6号楼2单元电梯困人了");
 
         await("two rounds of six tones").until(() -> (long) desk.script("return tones") > 6);
-        assertThat(desk.script("return document.title")).asString().startsWith("(1) ");
+        assertThat(desk.script("return document.title"))
+                .asString()
+                .as("the emergency and the drain")
+                .startsWith("(2) ");
         desk.click("[data-reason=URGENT] button");
         desk.press("确定");
         await("silence").until(() -> desk.text("#alert-emergency").isEmpty());

@@ -82,7 +82,7 @@ class DangerOnFormsIT extends TownStories {
             desk.click("#report-form [name=urgent]");
             desk.type("#place", "5号楼1单元");
             await().until(() -> "elevator".equals(desk.find("#category").getDomProperty("value")));
-            desk.click("#report-form [type=submit]");
+            desk.click("#report-form .btn-primary");
             desk.awaitWords("#detail", "工单");
             assertThat(desk.complaints()).isEmpty();
         }

@@ -86,7 +86,7 @@ class SimulatorTourIT {
         browser.go(program.address() + "/inbox/tickets/" + number).awaitWords(".panel-what", "Lighting");
         browser.awaitWords("#entries", "Lighting");
         browser.photograph("inbox-english");
-        browser.go(program.address() + "/inbox/figures").awaitWords(".figures-table", "Lighting");
+        browser.go(program.address() + "/inbox/figures#categories").awaitWords("#categories", "Lighting");
         browser.go(program.address() + "/inbox/figures/month?of=2026-11-24").awaitWords("body", "Lighting");
     }
 }

@@ -32,7 +32,7 @@ class AccountSwitchIT extends TownStories {
         startWith("wxmistyped");
         assertThat(page("/inbox/staff").text()).contains("AppID 换了").doesNotContain("已绑定");
         assertThat(page("/inbox").select("#account-changed").text()).contains("重新绑定");
-        assertThat(page(job).select("#undelivered").text()).contains("还没重新绑定");
+        assertThat(page(job).select("#undelivered").text()).contains("还没绑定现在这个公众号");
 
         startWith("wxmistypedagain");
         startWith(TestEnvironment.APP_ID);

@@ -376,7 +376,7 @@ class SetupGuideIT {
     }
 
     private static List<String> open() throws Exception {
-        return page("/inbox/setup").select(".setup-todo").stream()
+        return page("/inbox/setup").select(".setup-todo, .setup-optional").stream()
                 .map(step -> step.id().replace("step-", ""))
                 .toList();
     }

@@ -95,6 +95,9 @@ class SecurityConfiguration {
     private static final String[] DISPATCHERS = {
         "/inbox/report",
         "/inbox/report-caller",
+        "/inbox/report-duplicates",
+        "/inbox/tickets/*/others",
+        "/inbox/tickets/*/merge-preview",
         "/inbox/corrections/**",
         "/inbox/residents/*/messages/*/correction/**",
         "/inbox/answers/**",

@@ -1,5 +1,6 @@
 package org.bandeng.conversation.correction;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param situation its tickets have their numbers as references, and no words or places
  * @param rules the codes of the rules that have changed the decision
  * @param shareable whether a language model may read the turn again, as a part of the conversation so far
+ * @param doubtful whether the model thought its reading no more likely than not
  */
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 public record StoredInterpretation(
@@ -33,7 +35,10 @@ public record StoredInterpretation(
         boolean exact,
         TurnSituation situation,
         List<String> rules,
-        @With boolean shareable) {
+        @With boolean shareable,
+        boolean doubtful) {
+
+    private static final double LIKELY = 0.5;
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
@@ -58,7 +63,11 @@ public record StoredInterpretation(
                 isExact(plan, chosen),
                 TurnSituations.outline(plan.situation()),
                 chosen.rules().stream().map(Rule::code).toList(),
-                false);
+                false,
+                !isExact(plan, chosen)
+                        && plan.readings().stream()
+                                .filter(reading -> !reading.isExact())
+                                .noneMatch(reading -> reading.probability() > LIKELY));
     }
 
     /** An apology or a word of advice beside a command is the bot's own, and would show as something that was not understood. */
@@ -90,6 +99,12 @@ public record StoredInterpretation(
     /** Returns whether the bot carried out a command with this verb. */
     boolean did(Verb verb) {
         return commands.stream().anyMatch(command -> command.verb() == verb && !command.asked());
+    }
+
+    /** Returns whether the bot doubted its reading, asked whether it was right, or found none. */
+    @JsonIgnore
+    public boolean isUnsure() {
+        return doubtful || commands.stream().anyMatch(command -> command.asked() || command.verb() == Verb.UNCLEAR);
     }
 
     /** Returns whether the bot began a report. */

@@ -19,6 +19,8 @@ import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.RoleAssignments;
 import org.bandeng.community.StaffMember;
+import org.bandeng.community.household.FlatRepository;
+import org.bandeng.directory.editor.CompoundLayout;
 import org.bandeng.directory.importer.DirectoryChange;
 import org.bandeng.directory.importer.DirectoryImportService;
 import org.bandeng.directory.importer.DirectoryImportService.NamedFile;
@@ -51,7 +53,7 @@ import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Serves the directory page: counts, units without a steward, import and export. */
+/** Serves the directory page: the estates, units without a steward, import and export. */
 @Controller
 @RequiredArgsConstructor
 class DirectoryController {
@@ -64,13 +66,14 @@ class DirectoryController {
     private static final String VIEW = "inbox/directory";
 
     private final PlaceRepository places;
+    private final FlatRepository flats;
     private final AreaRoleRepository areaRoles;
     private final DirectoryImportService files;
     private final PendingUploads pending;
     private final ImportLimiter limiter;
     private final PublishedDialogs dialogs;
 
-    @GetMapping("/inbox/directory")
+    @GetMapping({"/inbox/directory", "/inbox/directory/places"})
     Mono<String> page(Model model) {
         return fill(model).thenReturn(VIEW);
     }
@@ -84,6 +87,9 @@ class DirectoryController {
                             .toList();
                     List<Place> orphans = unitsWithoutSteward(directory, assignments);
                     model.addAttribute("counts", counts(directory));
+                    model.addAttribute(
+                            "rows", flats.countByDoor().map(byDoor -> PlaceRow.within(null, directory, byDoor)));
+                    model.addAttribute("suffixes", CompoundLayout.SUFFIXES);
                     model.addAttribute("people", people.size());
                     model.addAttribute(
                             "bound",

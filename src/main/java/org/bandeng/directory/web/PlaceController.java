@@ -2,9 +2,7 @@ package org.bandeng.directory.web;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
 import org.bandeng.community.Place;
@@ -28,7 +26,7 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/** The list of places, with the forms that generate, rename, merge and retire them. */
+/** A place's page, and the forms that generate, rename, merge and retire places. */
 @Controller
 @RequiredArgsConstructor
 class PlaceController {
@@ -41,17 +39,6 @@ class PlaceController {
     private final FlatRepository flats;
     private final PlaceEditor editor;
     private final CompoundGenerator generator;
-
-    /** A place in a list, with what it contains. */
-    record Row(Place place, boolean retired, long buildings, long units, long flats) {}
-
-    @GetMapping(PAGE)
-    Mono<String> compounds(Model model) {
-        return places.directory().zipWith(flats.countByDoor(), (directory, counts) -> {
-            model.addAttribute("rows", rows(null, directory, counts)).addAttribute("suffixes", CompoundLayout.SUFFIXES);
-            return "place/list";
-        });
-    }
 
     @GetMapping(PLACE)
     Mono<String> place(
@@ -74,39 +61,10 @@ class PlaceController {
                         .addAttribute("building", directory.buildingOf(place.id()))
                         .addAttribute("targets", PlaceEditor.mergeTargets(place, directory))
                         .addAttribute("usage", usage)
-                        .addAttribute("rows", rows(place.id(), directory, counts));
+                        .addAttribute("rows", PlaceRow.within(place.id(), directory, counts));
                 return "place/place";
             });
         });
-    }
-
-    private static List<Row> rows(@Nullable PlaceId parent, PlaceDirectory directory, Map<PlaceId, Long> flats) {
-        Map<PlaceId, List<Place>> contents = new HashMap<>();
-        for (Place place : directory.places()) {
-            directory
-                    .selfAndAncestors(place)
-                    .forEach(outer -> contents.computeIfAbsent(outer.id(), key -> new ArrayList<>())
-                            .add(place));
-        }
-        return PlaceEditor.children(parent, directory).stream()
-                .map(place -> {
-                    List<Place> inside = contents.getOrDefault(place.id(), List.of());
-                    return new Row(
-                            place,
-                            directory.isRetired(place),
-                            count(inside, Place.Kind.BUILDING, place),
-                            count(inside, Place.Kind.UNIT, place),
-                            inside.stream()
-                                    .mapToLong(each -> flats.getOrDefault(each.id(), 0L))
-                                    .sum());
-                })
-                .toList();
-    }
-
-    private static long count(List<Place> inside, Place.Kind kind, Place outer) {
-        return outer.kind() == kind
-                ? 0
-                : inside.stream().filter(each -> each.kind() == kind).count();
     }
 
     @PostMapping(PAGE)

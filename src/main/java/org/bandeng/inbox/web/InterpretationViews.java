@@ -45,6 +45,7 @@ class InterpretationViews {
     record View(
             List<CommandSummary> understood,
             List<CommandSummary> corrected,
+            boolean unsure,
             boolean learned,
             boolean correctable,
             String openedTicket,
@@ -97,6 +98,7 @@ class InterpretationViews {
                         .skip(Math.max(0, message.corrections().size() - 1))
                         .filter(visible)
                         .toList(),
+                message.interpretation().isUnsure(),
                 message.learned(),
                 user.isDispatcher() && message.isCorrectable(clock.instant()),
                 open.stream()

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.parser.Parser;
@@ -19,12 +20,17 @@ import org.jsoup.nodes.Element;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * Renders the office's chapters of {@code docs/zh}, which the build copies into the jar, as parts of one page. The
+ * Renders the office's chapters of {@code docs/zh}, which the build copies into the jar, as one page each. The
  * Markdown is trusted: its HTML is not sanitized.
  */
 final class ManualRenderer {
 
     private static final List<String> FILES = List.of("daily.md", "community.md", "import.md", "bot.md");
+
+    /** The Markdown gives a page's address behind its name. In the inbox the name itself can be the link. */
+    private static final Pattern NAMED_PAGE = Pattern.compile("“([^”]+)”（`(/inbox[a-z/-]*)`）");
+
+    private static final Pattern ADDRESS = Pattern.compile("`(/inbox[a-z/-]*)`");
 
     private static final int PNG_WIDTH_OFFSET = 16;
     private static final int PNG_HEIGHT_OFFSET = 20;
@@ -41,23 +47,20 @@ final class ManualRenderer {
     }
 
     static ManualChapter render(String file, String markdown) throws IOException {
-        Element body = parse(markdown);
+        Element body = parse(ADDRESS.matcher(NAMED_PAGE.matcher(markdown).replaceAll("“[$1]($2)”"))
+                .replaceAll("[打开]($1)"));
         anchorHeadings(file, body);
         moveNamedAnchors(file, body);
         body.select("a[href]").forEach(link -> rewriteLink(file, link));
-        body.select(":not(pre, a) > code:matches(^/inbox[a-z/-]*$)")
-                .forEach(address -> address.wrap("<a href='" + address.text() + "'></a>"));
         for (Element picture : body.select("img")) {
             rewritePicture(picture);
         }
         List<ManualChapter.Section> sections = wrapSections(body);
-        String title = body.expectFirst("h1").text();
-        // The page has the only h1.
-        for (int level = 5; level > 0; level--) {
-            body.select("h" + level).tagName("h" + (level + 1));
-        }
-        return new ManualChapter(
-                title, sections, body.prependChild(anchor(file)).html());
+        return new ManualChapter(nameOf(file), body.expectFirst("h1").text(), sections, body.html());
+    }
+
+    private static String nameOf(String file) {
+        return file.replaceFirst("\\.md.*", "");
     }
 
     private static Element parse(String markdown) {
@@ -69,7 +72,7 @@ final class ManualRenderer {
         return document.body();
     }
 
-    /** Gives each heading the anchor that GitHub gives it, after the file's name, because chapters share the page. */
+    /** Gives each heading the anchor that GitHub gives it, after the file's name, because the table of contents has those of all chapters. */
     private static void anchorHeadings(String file, Element body) {
         Map<String, Integer> counts = new HashMap<>();
         for (Element heading : body.select("h1, h2, h3, h4, h5")) {
@@ -82,13 +85,15 @@ final class ManualRenderer {
         }
     }
 
-    /** Points a link to its place on the page. A link to anything but these chapters becomes plain text. */
+    /** Points a link to its chapter and section. A link to anything but these chapters and the inbox becomes plain text. */
     private static void rewriteLink(String file, Element link) {
         String href = link.attr("href");
         String target = href.startsWith("#") ? file + href : href;
         if (FILES.stream().anyMatch(target::startsWith)) {
-            link.attr("href", "#" + target.replace('#', '-'));
-        } else {
+            link.attr(
+                    "href",
+                    "/inbox/manual/" + nameOf(target) + (target.contains("#") ? "#" + target.replace('#', '-') : ""));
+        } else if (!href.startsWith("/inbox")) {
             link.unwrap();
         }
     }
@@ -119,7 +124,8 @@ final class ManualRenderer {
         for (Element block : body.children()) {
             if (block.is("h2")) {
                 parent = body.appendElement("section").addClass("card");
-                sections.add(new ManualChapter.Section(block.id(), block.text()));
+                sections.add(new ManualChapter.Section(
+                        block.id(), block.text(), block.children().eachAttr("id")));
             }
             parent.appendChild(block);
         }

@@ -1,6 +1,7 @@
 package org.bandeng.setup.web;
 
 import java.util.List;
+import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
 import org.bandeng.data.Settings;
@@ -59,6 +60,21 @@ class GuideController {
         return "setup/backup";
     }
 
+    /** Moves the optional steps of all parts into a last one. */
+    private static List<Part> requiredFirst(List<Part> parts) {
+        Stream<Part> required = parts.stream()
+                .map(part -> new Part(
+                        part.name, part.steps.stream().filter(Step::isRequired).toList()));
+        Part optional = new Part(
+                "optional",
+                parts.stream()
+                        .flatMap(part -> part.steps.stream())
+                        .filter(step -> !step.isRequired())
+                        .toList());
+        return Stream.concat(required.filter(part -> !part.steps.isEmpty()), Stream.of(optional))
+                .toList();
+    }
+
     private Mono<List<Part>> check(StaffUser user, Model model) {
         return leftovers
                 .find()
@@ -67,14 +83,18 @@ class GuideController {
                         account.connection(data).map(steps -> new Part("account", steps)),
                         office.directory(data.demo()).map(steps -> new Part("directory", steps)),
                         account.trial().map(steps -> new Part("trial", steps)),
-                        office.safety(user).map(steps -> new Part("safety", steps)),
-                        Mono.just(new Part("operation", operation.check())),
-                        weCom.check().map(step -> new Part("optional", List.of(languageModel.check(), step)))))
+                        office.safety(user)
+                                .map(steps -> new Part(
+                                        "operation",
+                                        Stream.concat(operation.check().stream(), steps.stream())
+                                                .toList())),
+                        weCom.check().map(step -> new Part("wecom", List.of(languageModel.check(), step)))))
                 .collectList()
+                .map(GuideController::requiredFirst)
                 .doOnNext(parts -> {
                     List<Step> open = parts.stream()
                             .flatMap(part -> part.steps.stream())
-                            .filter(step -> !step.done())
+                            .filter(step -> step.isRequired() && !step.done())
                             .toList();
                     model.addAttribute("sandbox", settings.isSandbox())
                             .addAttribute("parts", parts)

@@ -32,8 +32,14 @@ class UndeliveredOfferPanel implements TicketPanel {
                 .filter(any -> ticket.status().isOpen())
                 .flatMap(staff::find)
                 .filterWhen(member ->
-                        member.recipient() == null ? links.isSetAside(member.id()) : hasMissedOffer(member, ticket))
+                        member.recipient() == null ? isUnlinked(member, ticket) : hasMissedOffer(member, ticket))
                 .map(member -> new Section("ticket/undelivered", member, true));
+    }
+
+    private Mono<Boolean> isUnlinked(StaffMember member, Ticket ticket) {
+        return !member.isReachable() && ticket.status() == TicketStatus.DISPATCHED
+                ? Mono.just(true)
+                : links.isSetAside(member.id());
     }
 
     private Mono<Boolean> hasMissedOffer(StaffMember member, Ticket ticket) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.community.AreaRole;
@@ -19,6 +18,7 @@ import org.bandeng.community.RoleAssignments.Reach;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffedHours;
+import org.bandeng.ticket.AddedAnswers;
 import org.bandeng.ticket.Assignment;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.Level;
@@ -44,11 +44,8 @@ public record AssignmentPolicy(
             @Nullable ResidentId reporter,
             boolean aboutCompany) {
 
-        /** The editor puts an added question behind this bar. Its words are the office's, and tell nothing about the trade. */
-        private static final Pattern ADDED_QUESTION = Pattern.compile("｜[^｜：]*+：[^｜；]*+");
-
         public RoutingCriteria {
-            summary = ADDED_QUESTION.matcher(summary).replaceAll("");
+            summary = AddedAnswers.removeFrom(summary);
         }
 
         /** Creates the criteria of a request that is no complaint about the company. */
@@ -352,6 +349,11 @@ public record AssignmentPolicy(
                         now);
     }
 
+    /** Returns those whom the rules ask first about such a ticket, on duty or not. */
+    public Set<StaffId> responsibleFor(Ticket ticket) {
+        return rules().firstAsked(RoutingCriteria.of(ticket));
+    }
+
     /** Returns the possible assignees for the ticket's place, nearest first. A ticket without a place may be anybody's. */
     public List<StaffMember> candidates(Ticket ticket) {
         Place place = rules().place(RoutingCriteria.of(ticket));
@@ -361,6 +363,13 @@ public record AssignmentPolicy(
         return Stream.concat(roles.staffCovering(place, directory).stream(), others)
                 .filter(member -> !holders().wouldReachAccused(ticket, null, member.id()))
                 .distinct()
+                .toList();
+    }
+
+    /** Returns those who look after the ticket's place but get no notifications, nearest first. Only a person gives them work. */
+    public List<StaffMember> unreachableCandidates(Ticket ticket) {
+        return roles.everybodyCovering(rules().place(RoutingCriteria.of(ticket)), directory).stream()
+                .filter(member -> !member.isReachable() && !holders().wouldReachAccused(ticket, null, member.id()))
                 .toList();
     }
 

@@ -18,11 +18,12 @@ class ManualRendererTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            [请假](#有人请假)         | <a href="#daily.md-有人请假">请假</a>
-            [台账](import.md#register) | <a href="#import.md-register">台账</a>
-            [导入](import.md)         | <a href="#import.md">导入</a>
+            [请假](#有人请假)         | <a href="/inbox/manual/daily#daily.md-有人请假">请假</a>
+            [台账](import.md#register) | <a href="/inbox/manual/import#import.md-register">台账</a>
+            [导入](import.md)         | <a href="/inbox/manual/import">导入</a>
             [备份](backup.md#恢复)    | 备份
-            `/inbox/leave`            | <a href="/inbox/leave"><code>/inbox/leave</code></a>
+            `/inbox/leave`            | <a href="/inbox/leave">打开</a>
+            “请假”（`/inbox/leave`）  | “<a href="/inbox/leave">请假</a>”
             `/inbox/tickets/1013`     | <code>/inbox/tickets/1013</code>
             """)
     void linksStayWithinTheProgram(String markdown, String html) throws IOException {
@@ -33,7 +34,7 @@ class ManualRendererTest {
     void headingsGetGitHubsAnchors() throws IOException {
         Document page = render("## 第一天：开张\n## 导出 Excel、CSV\n### 限制\n### 限制");
 
-        assertThat(page.select("h3, h4").eachAttr("id"))
+        assertThat(page.select("h2, h3").eachAttr("id"))
                 .containsExactly("daily.md-第一天开张", "daily.md-导出-excelcsv", "daily.md-限制", "daily.md-限制-1");
     }
 

@@ -350,6 +350,7 @@ class ModelAnswersIT {
                 browser.go(program.address() + "/inbox/documents?question=" + QUESTION)
                         .click("#upload summary");
                 browser.photograph("documents-" + size.width);
+                browser.click("#upload summary");
                 browser.click("#documents a");
                 browser.awaitWords("#passages", "送餐");
                 browser.photograph("document-" + size.width);

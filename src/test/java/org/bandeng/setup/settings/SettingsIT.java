@@ -110,7 +110,8 @@ class SettingsIT extends TownStories {
     @Test
     void theGridStoresOnlyTheChangedRow() throws Exception {
         Document form = page("/inbox/rules");
-        String row = form.expectFirst(".trades [value=lighting]").attr("name").replace("kind", "");
+        String row =
+                form.expectFirst("#table-trades [value=lighting]").attr("name").replace("kind", "");
         assertThat(send(form, Map.of(row + "people", "陈秀")).text()).contains("没有“陈秀”");
 
         Document saved = save(send(form, Map.of(row + "titles", "", row + "people", "陈秀英")));

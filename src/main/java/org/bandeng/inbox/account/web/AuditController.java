@@ -3,11 +3,14 @@ package org.bandeng.inbox.account.web;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.AuditLog;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
+import org.bandeng.dialog.Script;
+import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ui.Times;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
@@ -26,6 +29,7 @@ class AuditController {
     private final AuditLog audit;
     private final StaffRepository staff;
     private final MessageSource messages;
+    private final PublishedDialogs dialogs;
     private final Times times;
 
     /** An entry formatted for display. */
@@ -61,6 +65,14 @@ class AuditController {
                         });
     }
 
+    private Optional<String> scriptTitle(AuditLog.Entry entry) {
+        return dialogs.scripts().all().stream()
+                .filter(script -> entry.action() == AuditLog.Action.DIALOGS
+                        && entry.subject().startsWith(script.name() + "."))
+                .map(Script::title)
+                .findFirst();
+    }
+
     private Row row(AuditLog.Entry entry, Map<StaffId, String> names, Locale language) {
         String who = entry.staff() == null ? "" : names.getOrDefault(entry.staff(), "");
         AuditWording words = new AuditWording(messages, language, names);
@@ -68,7 +80,7 @@ class AuditController {
                 entry,
                 who,
                 times.show(entry.at()),
-                words.subject(entry.action(), entry.subject()),
+                scriptTitle(entry).orElseGet(() -> words.subject(entry.action(), entry.subject())),
                 words.detail(entry.action(), entry.detail()));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bandeng.account.AuditLog.Action;
 import org.bandeng.community.StaffId;
@@ -44,6 +45,9 @@ record AuditWording(MessageSource messages, Locale language, Map<StaffId, String
     }
 
     String detail(Action action, String detail) {
+        if (action == Action.EXPORT && detail.contains("=")) {
+            return filterOf(detail);
+        }
         String plain = detail.replace("signed link", find("audit.by-link").orElseThrow());
         String text = REFUSAL.matcher(action == Action.HOUSEHOLDS ? plain.replace("&", " · ") : plain)
                 .replaceFirst(refusal -> Matcher.quoteReplacement(find("audit.not-done", reason(refusal.group(1)))
@@ -55,6 +59,23 @@ record AuditWording(MessageSource messages, Locale language, Map<StaffId, String
                         ? word.group()
                         : find("audit.word." + action.code() + "." + word.group())
                                 .orElse(word.group()));
+    }
+
+    /** Turns the query of an export into the filter's words. A part that has none is evidence, and stays as it is. */
+    private String filterOf(String query) {
+        return Stream.of(query.split("&", -1))
+                .filter(part -> !part.endsWith("="))
+                .map(part -> {
+                    String[] pair = part.split("=", 2);
+                    String value = pair[pair.length - 1];
+                    String words = Stream.of("inbox.view.", "status.", "level.")
+                            .filter(group -> group.endsWith(pair[0] + "."))
+                            .flatMap(group -> find(group + value).stream())
+                            .findFirst()
+                            .orElse(value);
+                    return find("audit.filter." + pair[0], words).orElse(part);
+                })
+                .collect(Collectors.joining(" · "));
     }
 
     private String reason(@Nullable String code) {

@@ -49,6 +49,8 @@ class PickerController {
         EVERYBODY,
         ACTIVE,
         REACHABLE,
+        /** Also those who must be told by telephone. */
+        ASSIGNABLE,
         WECHAT,
         WECOM,
         COORDINATORS,
@@ -58,6 +60,7 @@ class PickerController {
             return switch (this) {
                 case EVERYBODY, ACTIVE -> true;
                 case REACHABLE -> member.isReachable();
+                case ASSIGNABLE -> member.role() != StaffMember.Role.VIEWER || member.weChat() != null;
                 case WECHAT -> member.weChat() != null;
                 case WECOM -> member.weCom() != null;
                 case COORDINATORS -> member.weChat() != null && member.role().isAtLeast(StaffMember.Role.DISPATCHER);

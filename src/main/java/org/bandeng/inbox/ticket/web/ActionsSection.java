@@ -1,10 +1,11 @@
 package org.bandeng.inbox.ticket.web;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.StaffUser;
-import org.bandeng.community.PlaceRepository;
 import org.bandeng.community.StaffContacts;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffMember;
@@ -28,10 +29,8 @@ import reactor.core.publisher.Mono;
 @Component
 @RequiredArgsConstructor
 class ActionsSection implements TicketPageSection {
-    /** A small office's people all fit. A longer list is cut to the nearest few. */
-    private static final int MAX_BUTTONS = 12;
-
-    private static final int NEAREST = 6;
+    /** The picker offers all others. */
+    private static final int MAX_SUGGESTED = 4;
 
     private final TicketService ticketService;
     private final PublishedDialogs dialogs;
@@ -39,14 +38,13 @@ class ActionsSection implements TicketPageSection {
     private final StaffRepository staff;
     private final TicketViewers ticketViewers;
     private final ColleagueService colleagues;
-    private final PlaceRepository places;
 
     /**
-     * The colleagues who get a button of their own.
+     * A colleague who gets a button of their own.
      *
-     * @param hasOthers whether a picker offers the rest
+     * @param responsible whether the rules give them this kind of work; otherwise they only look after the place
      */
-    record Suggested(List<StaffMember> people, boolean hasOthers) {}
+    record Suggestion(StaffMember member, boolean responsible) {}
 
     @Override
     public void populate(StaffUser user, TicketVisibility visibility, Ticket ticket, Model model) {
@@ -57,12 +55,8 @@ class ActionsSection implements TicketPageSection {
                 .flatMap(staff::find)
                 .concatWith(viewers.filter(member -> member.role() != StaffMember.Role.VIEWER))
                 .cache();
-        model.addAttribute(
-                        "suggested",
-                        suggested(
-                                user,
-                                outlook.flatMapIterable(TicketService.Outlook::people)
-                                        .concatWith(handlers)))
+        model.addAttribute("suggested", outlook.flatMapMany(ahead -> suggested(user, ahead)))
+                .addAttribute("lacksPhoto", ticket.status().isOpen() ? ticketService.lacksPhoto(ticket) : false)
                 .addAttribute(
                         "callable",
                         viewers.filter(member -> !member.id().equals(user.id()))
@@ -71,7 +65,8 @@ class ActionsSection implements TicketPageSection {
                 .addAttribute("unheard", handlers.collectList().map(people -> isUnnotifiedEmergency(ticket, people)))
                 .addAttribute("actions", outlook.map(ahead -> actions(user, ticket, ahead)))
                 .addAttribute(
-                        "mainAction", outlook.map(ahead -> mainAction(user.id(), ticket, actions(user, ticket, ahead))))
+                        "mainAction",
+                        outlook.map(ahead -> NextStep.of(user.id(), ticket, actions(user, ticket, ahead), ahead.now())))
                 .addAttribute("numbers", outlook.flatMap(ahead -> numbersToCall(visibility, ticket, ahead)))
                 .addAttribute("officeAbove", outlook.map(TicketService.Outlook::officeAbove))
                 .addAttribute("longestWait", routing.longestWait().toDays())
@@ -79,17 +74,20 @@ class ActionsSection implements TicketPageSection {
                 .addAttribute("reasons", routing.reasons());
     }
 
-    private Mono<Suggested> suggested(StaffUser user, Flux<StaffMember> nearestFirst) {
+    private Flux<Suggestion> suggested(StaffUser user, TicketService.Outlook outlook) {
         return colleagues
                 .seenBy(user)
-                .flatMapMany(known -> nearestFirst.distinct().filter(known::knows))
-                .take(MAX_BUTTONS + 1)
-                .collectList()
-                .zipWith(
-                        places.directory(),
-                        (people, directory) -> people.size() > MAX_BUTTONS
-                                ? new Suggested(people.subList(0, NEAREST), true)
-                                : new Suggested(people, directory.hasSeveralEstates()));
+                .zipWith(ticketService.assignmentPolicy(), (known, policy) -> {
+                    Set<StaffId> responsible = policy.responsibleFor(outlook.ticket());
+                    return Stream.concat(
+                                    outlook.people().stream(), policy.unreachableCandidates(outlook.ticket()).stream())
+                            .filter(member -> known.knows(member)
+                                    && !member.id().equals(outlook.ticket().assignee()))
+                            .map(member -> new Suggestion(member, responsible.contains(member.id())))
+                            .sorted(Comparator.comparing(suggestion -> !suggestion.responsible))
+                            .limit(MAX_SUGGESTED);
+                })
+                .flatMapMany(Flux::fromStream);
     }
 
     /** Returns the assignee's number, and while an emergency waits, those of the others who cover its place. Viewers get none. */
@@ -116,17 +114,6 @@ class ActionsSection implements TicketPageSection {
         return waits
                 && people.stream()
                         .noneMatch(member -> member.id().equals(ticket.assignee()) && member.recipient() != null);
-    }
-
-    /** Returns the action that this user most likely wants next; an empty string if the ticket needs none. */
-    private static String mainAction(StaffId user, Ticket ticket, List<String> offered) {
-        boolean takesIt = ticket.urgent() || user.equals(ticket.assignee());
-        List<String> others = ticket.allows(TicketAction.ACCEPT) ? List.of("dispatch", "accept") : List.of();
-        List<String> likely = takesIt ? List.of("accept", "resume") : others;
-        return Stream.concat(likely.stream(), Stream.of("resolve", "restore"))
-                .filter(offered::contains)
-                .findFirst()
-                .orElse("");
     }
 
     private static List<String> actions(StaffUser user, Ticket ticket, TicketService.Outlook outlook) {

@@ -45,9 +45,16 @@ class RelationsSection implements TicketPageSection {
                 .addAttribute(
                         "same",
                         issues.othersInSameIssue(ticket)
+                                .filter(other -> other.status().isOpen()
+                                        && ticket.status().isOpen())
                                 .filter(visibility::covers)
                                 .map(visibility::mask))
                 .addAttribute("around", around)
+                .addAttribute(
+                        "joinedByPhone",
+                        around.flatMapIterable(RelatedData::related)
+                                .filterWhen(other -> awaitsCall(other, ticket))
+                                .map(Ticket::number))
                 .addAttribute("phone", around.map(known -> phone(visibility, ticket, known)));
     }
 
@@ -88,6 +95,15 @@ class RelationsSection implements TicketPageSection {
                                                 .singleOptional(),
                                         (recurrence, caller) ->
                                                 new RelatedData(parts, related, recurrence, caller.orElse(null)))));
+    }
+
+    /** The reporter of a duplicate follows the ticket that stays, but without WeChat hears only what somebody tells them. */
+    private Mono<Boolean> awaitsCall(Ticket other, Ticket kept) {
+        return kept.id().equals(other.mergedInto())
+                ? phoneContacts
+                        .find(other.resident())
+                        .map(caller -> !caller.phone().isEmpty())
+                : Mono.just(false);
     }
 
     /** Returns the phone number of a reporter without WeChat. It is masked for everybody except the assignee and dispatchers. */

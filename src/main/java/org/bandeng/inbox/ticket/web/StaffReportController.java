@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.account.web.Uploads;
@@ -22,6 +23,7 @@ import org.bandeng.community.StaffMember;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.history.Attachments;
 import org.bandeng.data.ValidationException;
+import org.bandeng.inbox.AccessService;
 import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.RegisterLookup;
 import org.bandeng.inbox.TicketActions;
@@ -33,6 +35,9 @@ import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.Ticket;
+import org.bandeng.ticket.TicketNumber;
+import org.bandeng.ticket.TicketRelations;
+import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
 import org.bandeng.ticket.chat.FormDangers;
 import org.bandeng.ticket.chat.TypedPlace;
@@ -62,6 +67,9 @@ class StaffReportController {
     private static final int MAX_TEXT_LENGTH = 500;
 
     private final TicketService ticketService;
+    private final TicketRelations relations;
+    private final TicketRepository tickets;
+    private final AccessService access;
     private final TicketActions ticketActions;
     private final TransactionalOperator transaction;
     private final PhoneContacts phoneContacts;
@@ -86,22 +94,33 @@ class StaffReportController {
     /** The category and the place that the words of a report suggest; each may be empty. */
     record Suggestion(String category, String place) {}
 
+    /** The page sends the words in a header, as for {@link #danger}. */
     @GetMapping("/inbox/report-suggestion")
     @ResponseBody
-    Mono<Suggestion> suggest(@RequestParam(defaultValue = "") String words) {
-        return places.directory()
-                .map(directory -> TypedPlace.suggestion(words, dialogs.release(), directory))
-                .map(place -> new Suggestion(corrections.categoryOf(words), place));
+    Mono<Suggestion> suggest(
+            @RequestParam(defaultValue = "") String words,
+            @RequestHeader(name = "Report-Words", defaultValue = "") String encoded) {
+        return decoded(encoded)
+                .filter(typed -> !typed.isEmpty())
+                .defaultIfEmpty(words)
+                .zipWith(
+                        places.directory(),
+                        (typed, directory) -> new Suggestion(
+                                corrections.categoryOf(typed),
+                                TypedPlace.suggestion(typed, dialogs.release(), directory)));
     }
 
     /** Answers with no body if the words tell of no danger. They come in a header, because an address is too short and stands in a proxy's log. */
     @GetMapping("/inbox/report-danger")
     @ResponseBody
     Mono<FormDangers.Danger> danger(@RequestHeader(name = "Report-Words", defaultValue = "") String encoded) {
-        return Mono.fromCallable(() -> URLDecoder.decode(encoded, StandardCharsets.UTF_8))
+        return decoded(encoded).flatMap(dangers::find);
+    }
+
+    private static Mono<String> decoded(String header) {
+        return Mono.fromCallable(() -> URLDecoder.decode(header, StandardCharsets.UTF_8))
                 .onErrorComplete(IllegalArgumentException.class)
-                .map(WebComments::normalize)
-                .flatMap(dangers::find);
+                .map(WebComments::normalize);
     }
 
     /** A flat in which a caller may live. The name is empty if several people there share the number. */
@@ -121,10 +140,14 @@ class StaffReportController {
     @PostMapping("/inbox/report")
     Mono<String> open(@RequestPart(required = false) @Nullable FilePart picture, Form form, Model model) {
         return checkUrgency(form, model)
-                .flatMap(urgent -> places.directory()
-                        .map(directory -> placeOf(form, urgent, directory, model))
-                        .delayUntil(where -> urgent ? Mono.empty() : checkReaders(form, where))
-                        .flatMap(where -> open(form, where, urgent, reporter(form), null, Uploads.chosen(picture))))
+                .flatMap(urgent -> form.has("join")
+                        ? join(form, urgent, reporter(form), Uploads.chosen(picture))
+                        : places.directory()
+                                .map(directory -> placeOf(form, urgent, directory, model))
+                                .delayUntil(where ->
+                                        urgent ? Mono.empty() : checkReaders(form, form.value("category"), where))
+                                .flatMap(where ->
+                                        open(form, where, urgent, reporter(form), null, Uploads.chosen(picture))))
                 .onErrorResume(
                         ValidationException.class,
                         rejected -> Mono.just(page(form, model.addAttribute("problem", rejected.code()))));
@@ -140,9 +163,9 @@ class StaffReportController {
     }
 
     /** Asks once before a category gives private words to the property company, together with the caller's name and number. */
-    private Mono<Void> checkReaders(Form form, String where) {
+    private Mono<Void> checkReaders(Form form, String category, String where) {
         DialogRelease release = dialogs.release();
-        return Mono.justOrEmpty(release.scripts().named(form.value("category")))
+        return Mono.justOrEmpty(release.scripts().named(category))
                 .filter(_ -> !form.has("company-may-read") && form.scope().firm() == null)
                 .filter(chosen -> !release.forCommunityIfPrivate(chosen, form.optional("words", MAX_TEXT_LENGTH))
                         .equals(chosen))
@@ -189,18 +212,20 @@ class StaffReportController {
     @PostMapping("/inbox/residents/{id}/tickets")
     Mono<String> openFor(@PathVariable long id, Form form, Model model) {
         return checkUrgency(form, model)
-                .flatMap(urgent -> residents
-                        .find(new ResidentId(id))
-                        .map(resident -> Optional.ofNullable(resident.home()))
-                        .defaultIfEmpty(Optional.empty())
-                        .flatMap(home -> open(
-                                form,
-                                form.optional("place", MAX_TEXT_LENGTH),
-                                urgent,
-                                Mono.just(new ResidentId(id)),
-                                // Nobody would ask an alarm's writer whether their home's estate is right.
-                                urgent ? null : home.orElse(null),
-                                null)));
+                .flatMap(urgent -> form.has("join")
+                        ? join(form, urgent, Mono.just(new ResidentId(id)), null)
+                        : residents
+                                .find(new ResidentId(id))
+                                .map(resident -> Optional.ofNullable(resident.home()))
+                                .defaultIfEmpty(Optional.empty())
+                                .flatMap(home -> open(
+                                        form,
+                                        form.optional("place", MAX_TEXT_LENGTH),
+                                        urgent,
+                                        Mono.just(new ResidentId(id)),
+                                        // Nobody would ask an alarm's writer whether their home's estate is right.
+                                        urgent ? null : home.orElse(null),
+                                        null)));
     }
 
     private Mono<String> open(
@@ -210,29 +235,81 @@ class StaffReportController {
             Mono<ResidentId> reporter,
             @Nullable PlaceId home,
             @Nullable FilePart picture) {
+        return store(
+                        report(form, form.value("category"), typedPlace, urgent, reporter, home),
+                        ticket -> ticketService.open(
+                                ticket, Actor.staff(form.user().id())),
+                        picture)
+                .map(TicketController::redirectTo);
+    }
+
+    /**
+     * Adds the report to an open ticket, whose category and place stand in for empty fields. Words that tell of a danger get a ticket
+     * of their own, whichever button was pressed.
+     */
+    private Mono<String> join(Form form, boolean urgent, Mono<ResidentId> reporter, @Nullable FilePart picture) {
+        Actor clerk = Actor.staff(form.user().id());
+        return joinTarget(form)
+                .flatMap(target -> {
+                    String category =
+                            form.has("category") ? form.value("category") : urgent ? "emergency" : target.category();
+                    String place = form.has("place") ? form.optional("place", MAX_TEXT_LENGTH) : target.placeText();
+                    Mono<NewTicket> report = report(form, category, place, urgent, reporter, target.place());
+                    if (urgent) {
+                        return store(report, alarm -> ticketService.open(alarm, clerk), picture);
+                    }
+                    return checkReaders(form, target.category(), target.placeText())
+                            .onErrorMap(ValidationException.class, _ -> new ValidationException("join-private", ""))
+                            .then(store(
+                                    report,
+                                    duplicate -> relations.openAsDuplicate(
+                                            duplicate,
+                                            target.number(),
+                                            form.user().id()),
+                                    picture))
+                            .then(ticketActions.refreshPagesAfter(Mono.just(target)));
+                })
+                .map(TicketController::redirectTo);
+    }
+
+    private Mono<Ticket> joinTarget(Form form) {
+        return Mono.justOrEmpty(TicketNumber.parse(form.value("join")))
+                .filter(_ -> form.user().isDispatcher())
+                .filterWhen(number -> access.canSeeTicket(form.user(), number.toString()))
+                .flatMap(tickets::byNumber)
+                .switchIfEmpty(ValidationException.error("number"));
+    }
+
+    private Mono<NewTicket> report(
+            Form form,
+            String category,
+            String typedPlace,
+            boolean urgent,
+            Mono<ResidentId> reporter,
+            @Nullable PlaceId home) {
         String words = Mentions.requireNone(form.optional("words", MAX_TEXT_LENGTH));
         String where = Mentions.requireNone(typedPlace);
-        ValidationException.require(form.has("category") && !words.isEmpty() && !where.isEmpty(), "incomplete", "");
-        String category = form.value("category");
+        ValidationException.require(!category.isEmpty() && !words.isEmpty() && !where.isEmpty(), "incomplete", "");
         String title = corrections.titleOf(category);
-        return places.directory()
-                .flatMap(directory -> {
-                    Place near = named(
-                            form,
-                            directory,
-                            Optional.ofNullable(home).flatMap(directory::place).orElse(null));
-                    TypedPlace place = TypedPlace.read(where, dialogs.release(), directory, near);
-                    ValidationException.require(form.scope().contains(place.id()), "elsewhere", "");
-                    boolean today = dialogs.release().cannotWait(words, directory, LocalDate.now(clock));
-                    return reporter.map(id ->
-                            new NewTicket(id, category, title, words, words, place.id(), place.text(), urgent, today));
-                })
-                .flatMap(ticket ->
-                        ticketService.open(ticket, Actor.staff(form.user().id())))
+        return places.directory().flatMap(directory -> {
+            Place near = named(
+                    form,
+                    directory,
+                    Optional.ofNullable(home).flatMap(directory::place).orElse(null));
+            TypedPlace place = TypedPlace.read(where, dialogs.release(), directory, near);
+            ValidationException.require(form.scope().contains(place.id()), "elsewhere", "");
+            boolean today = dialogs.release().cannotWait(words, directory, LocalDate.now(clock));
+            return reporter.map(
+                    id -> new NewTicket(id, category, title, words, words, place.id(), place.text(), urgent, today));
+        });
+    }
+
+    private Mono<Ticket> store(
+            Mono<NewTicket> report, Function<NewTicket, Mono<Ticket>> opening, @Nullable FilePart picture) {
+        return report.flatMap(opening)
                 .delayUntil(ticket -> attach(picture, ticket))
                 .as(transaction::transactional)
-                .as(ticketActions::refreshPagesAfter)
-                .map(TicketController::redirectTo);
+                .as(ticketActions::refreshPagesAfter);
     }
 
     private Mono<Void> attach(@Nullable FilePart picture, Ticket ticket) {

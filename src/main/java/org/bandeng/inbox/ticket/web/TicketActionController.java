@@ -132,7 +132,7 @@ class TicketActionController {
 
     private Mono<TicketCommand> dispatch(Ticket ticket, TicketCommand command, Form form) {
         ValidationException.require(form.has("assignee") || !form.has("picked"), "nobody-picked", "");
-        StaffId assignee = form.has("assignee") ? new StaffId(form.number("assignee")) : null;
+        StaffId assignee = form.has("assignee") && !form.has("office") ? new StaffId(form.number("assignee")) : null;
         Level level = Coded.find(Level.class, form.value("level")).orElse(null);
         ValidationException.require(!ManualActions.repeatsAssignment(ticket, assignee, level), "same", "");
         return Mono.just(command.withAssignee(assignee).withLevel(level))

@@ -41,8 +41,9 @@ class TicketController {
             WebSession session,
             Model model) {
         model.addAttribute("typed", RejectedForm.takeFrom(session, number.toString()));
-        model.addAttribute("other", mergeTarget(user, other));
+
         return ticket(number)
+                .doOnNext(ticket -> model.addAttribute("merge", merge(user, ticket, other)))
                 .flatMap(ticket -> Mono.when(
                         fill(user, ticket, model),
                         residents
@@ -58,19 +59,30 @@ class TicketController {
         return ticket(number).flatMap(ticket -> fill(user, ticket, model)).thenReturn("ticket/panel :: content");
     }
 
+    /** Says what a merge with the chosen ticket would do. */
+    @GetMapping("/inbox/tickets/{number}/merge-preview")
+    Mono<String> previewMerge(
+            @AuthenticationPrincipal StaffUser user,
+            @PathVariable TicketNumber number,
+            @RequestParam(defaultValue = "") String other,
+            Model model) {
+        model.addAttribute("merge", ticket(number).flatMap(ticket -> merge(user, ticket, other)));
+        return Mono.just("ticket/duplicates :: preview");
+    }
+
     private Mono<Ticket> fill(StaffUser user, Ticket ticket, Model model) {
         return access.visibilityOf(user)
                 .doOnNext(visibility -> sections.forEach(section -> section.populate(user, visibility, ticket, model)))
                 .thenReturn(ticket);
     }
 
-    /** Finds the proposed merge target, if the user may see it. */
-    private Mono<Ticket> mergeTarget(StaffUser user, String number) {
+    /** Returns the proposed merge, if the user may see the other ticket. */
+    private Mono<Merge> merge(StaffUser user, Ticket ticket, String other) {
         return access.visibilityOf(user)
-                .flatMap(visibility -> Mono.justOrEmpty(TicketNumber.parse(number))
+                .flatMap(visibility -> Mono.justOrEmpty(TicketNumber.parse(other))
                         .flatMap(tickets::byNumber)
                         .filter(visibility::covers)
-                        .map(visibility::mask));
+                        .map(into -> new Merge(visibility.mask(ticket), visibility.mask(into))));
     }
 
     private Mono<Ticket> ticket(TicketNumber number) {

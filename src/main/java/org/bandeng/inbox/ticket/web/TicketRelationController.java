@@ -3,9 +3,11 @@ package org.bandeng.inbox.ticket.web;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.chinese.TypedNumber;
+import org.bandeng.community.Place;
+import org.bandeng.community.PlaceDirectory;
 import org.bandeng.community.PlaceRepository;
 import org.bandeng.conversation.history.Attachments;
 import org.bandeng.data.ValidationException;
@@ -14,7 +16,6 @@ import org.bandeng.inbox.CorrectionOptions;
 import org.bandeng.inbox.TicketActions;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Labels;
-import org.bandeng.ticket.MergeOrder;
 import org.bandeng.ticket.NewTicket;
 import org.bandeng.ticket.PersonalAlarms;
 import org.bandeng.ticket.PriorityService;
@@ -24,6 +25,7 @@ import org.bandeng.ticket.TicketRelations;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketTaskService;
 import org.bandeng.ticket.chat.FormDangers;
+import org.bandeng.ticket.chat.TypedPlace;
 import org.bandeng.ticket.staff.Mentions;
 import org.bandeng.ticket.survey.SurveyService;
 import org.bandeng.ui.Form;
@@ -62,14 +64,15 @@ class TicketRelationController {
         return other(form)
                 .flatMap(into -> tickets.byNumber(number)
                         // Nobody is asked to confirm a merge that will be refused.
-                        .flatMap(ticket -> isAlike(ticket, into) || form.has("sure") || isRefused(ticket, into)
-                                ? showAfter(relations.merge(
-                                        number,
-                                        form.number("version"),
-                                        into.number(),
-                                        form.user().id()))
-                                : Mono.just(TicketController.redirectTo(ticket) + "?problem=unlike&other="
-                                        + into.number())));
+                        .flatMap(ticket ->
+                                new Merge(ticket, into).isAlike() || isConfirmed(form, into) || isRefused(ticket, into)
+                                        ? showAfter(relations.merge(
+                                                number,
+                                                form.number("version"),
+                                                into.number(),
+                                                form.user().id()))
+                                        : Mono.just(TicketController.redirectTo(ticket) + "?problem=unlike&other="
+                                                + into.number())));
     }
 
     @PostMapping("/unmerge")
@@ -77,10 +80,12 @@ class TicketRelationController {
         return showAfter(relations.unmerge(number, form.user().id()));
     }
 
-    /** The user must confirm a merge of tickets that differ in category or place, or if the other one is less pressing and will end instead. */
-    private static boolean isAlike(Ticket one, Ticket other) {
-        boolean asPressing = MergeOrder.KEPT_FIRST.compare(other, one) <= 0;
-        return asPressing && one.category().equals(other.category()) && Objects.equals(one.place(), other.place());
+    /** A preview names the ticket that it has shown, because the clerk may have chosen another since. */
+    private static boolean isConfirmed(Form form, Ticket into) {
+        return form.has("sure")
+                && TicketNumber.parse(form.value("sure"))
+                        .filter(shown -> !shown.equals(into.number()))
+                        .isEmpty();
     }
 
     private static boolean isRefused(Ticket ticket, Ticket into) {
@@ -103,7 +108,7 @@ class TicketRelationController {
                 .thenReturn("redirect:/inbox/tickets/" + number);
     }
 
-    /** Splits off a second ticket with the same place, resident and pictures. Its words tell the category, unless staff choose one. */
+    /** Splits off a second ticket with the same resident and pictures. Its words tell the category, unless staff choose one. */
     @PostMapping("/split")
     Mono<String> split(@PathVariable TicketNumber number, Form form) {
         String words = Mentions.requireNone(form.text("words", MAX_TEXT_LENGTH));
@@ -114,14 +119,15 @@ class TicketRelationController {
                             String category = form.has("category")
                                     ? form.value("category")
                                     : danger ? "emergency" : corrections.categoryOf(words);
+                            TypedPlace place = placeOf(first, directory, form);
                             return new NewTicket(
                                     first.resident(),
                                     category,
                                     corrections.titleOf(category),
                                     words,
                                     words,
-                                    first.place(),
-                                    first.placeText(),
+                                    place.id(),
+                                    place.text(),
                                     danger || category.equals("emergency"),
                                     dialogs.release().cannotWait(words, directory, LocalDate.now(clock)));
                         })
@@ -134,6 +140,20 @@ class TicketRelationController {
                                         first.id().value(),
                                         second.id().value())))
                 .as(transaction::transactional));
+    }
+
+    /** A split ticket stays at the first one's place, unless the clerk has chosen another. */
+    private TypedPlace placeOf(Ticket first, PlaceDirectory directory, Form form) {
+        String typed = form.value("place");
+        if (typed.isEmpty() || typed.equals(first.placeText().strip())) {
+            return new TypedPlace(first.place(), first.placeText());
+        }
+        Place near =
+                Optional.ofNullable(first.place()).flatMap(directory::place).orElse(null);
+        TypedPlace place = TypedPlace.read(
+                Mentions.requireNone(form.text("place", MAX_TEXT_LENGTH)), dialogs.release(), directory, near);
+        ValidationException.require(form.scope().contains(place.id()), "elsewhere", "");
+        return place;
     }
 
     @PostMapping("/tags")

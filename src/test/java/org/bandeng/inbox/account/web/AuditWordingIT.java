@@ -88,6 +88,8 @@ class AuditWordingIT {
         assertThat(words.subject(Action.DIRECTORY, "people/6/invitation")).isEqualTo("给赵师傅发邀请码");
         assertThat(words.subject(Action.DOCUMENTS, "6")).isEqualTo("6");
         assertThat(words.subject(Action.LOGIN_FAILED, "test")).isEqualTo("test");
+        assertThat(words.detail(Action.EXPORT, "status=accepted&text=&from=2026-11-01&view=all"))
+                .isEqualTo("已接单 · 从 2026-11-01 · 全部");
         assertThat(words.detail(Action.STAFF, "admin: admin")).isEqualTo("admin: 管理员");
         assertThat(words.detail(Action.SETUP, "refused: verification-file")).startsWith("没有办成。这不是");
     }

@@ -1,7 +1,9 @@
 // The script editor: CodeMirror with completion from the JSON schema, a check at every pause, and a simulator that talks to the draft.
 import { all, create, on, one, request, toast } from './dom.js';
+import { showRefusal } from './dialogs.js';
 import './forms.js';
 
+const RETRY_AFTER = 10_000;
 const form = one('#editor');
 const { file, busy } = form.dataset;
 const editor = CodeMirror.fromTextArea(one('#text'), {
@@ -9,6 +11,8 @@ const editor = CodeMirror.fromTextArea(one('#text'), {
   extraKeys: { Tab: 'indentMore', 'Shift-Tab': 'indentLess', 'Ctrl-Space': complete, Esc: () => one('#note').focus(), Enter: newLine }
 });
 editor.getScrollerElement().tabIndex = 0;
+// CodeMirror cannot measure its lines while it is folded away.
+one('#advanced').addEventListener('toggle', () => editor.refresh());
 let said = [];
 
 // An unpublished draft stays in this browser, with the revision that it was made from.
@@ -40,11 +44,14 @@ async function post(action, target, fields = []) {
       target.innerHTML = html;
       form.elements.base.value = one('[data-base]', target)?.dataset.base ?? form.elements.base.value;
     }
+    return true;
   } catch {
     toast(one('#toast').dataset.failed);
+    return false;
+  } finally {
+    clearTimeout(slow);
+    hint.remove();
   }
-  clearTimeout(slow);
-  hint.remove();
 }
 
 const isHere = item => item.dataset.file.split('/').pop() === file;
@@ -54,6 +61,7 @@ async function check() {
   if (checking) { return checkSoon(); }
   checking = true;
   const generation = editor.changeGeneration(true);
+  await listSentences();
   await post('/check', one('#report'));
   checking = false;
   if (!editor.isClean(generation)) { return; }
@@ -71,27 +79,42 @@ async function check() {
 }
 
 let pause;
-function checkSoon() {
+function checkSoon(delay = 700) {
   clearTimeout(pause);
-  pause = setTimeout(check, 700);
+  pause = setTimeout(check, delay);
 }
 editor.on('change', () => {
   localStorage.setItem(key, JSON.stringify({ text: editor.getValue(), base: form.elements.base.value, stories: form.elements.stories.checked, title: one('h1').firstChild.textContent, href: location.href }));
   one('#status').replaceChildren();
+  one('#restored').hidden = false;
   checkSoon();
 });
+
+// The list of sentences follows the YAML. A sentence that was changed in the list is there already, and the cursor may be in the next.
+let listed = null;
+async function listSentences() {
+  if (!one('#lines') || listed === editor.getValue()) { return; }
+  listed = editor.getValue();
+  if (!await post('/sentences', one('#lines'))) {
+    listed = null;
+    checkSoon(RETRY_AFTER);
+  }
+  // The mistakes of a draft that cannot be read are listed by the check, and only the YAML can mend them.
+  if (one('#lines #problems')) {
+    one('#lines').replaceChildren();
+    one('#advanced').open = true;
+  }
+}
 check();
 
 on('click', '[data-line]', item => {
-  if (isHere(item)) { editor.focus(); editor.setCursor(item.dataset.line - 1); }
+  if (isHere(item)) { one('#advanced').open = true; editor.refresh(); editor.focus(); editor.setCursor(item.dataset.line - 1); }
 });
 on('submit', '#editor', (_, event) => event.preventDefault());
 on('click', '[data-action]', async button => {
   if (button.dataset.action === '/story' && !said.length) { return one('#said').reportValidity(); }
   button.disabled = true;
-  // What the author has put into a form belongs to the draft. If the form is refused, its message stays on the page.
-  const filled = one('details[open] [data-edit][data-filled]');
-  if (await (editing ?? (!filled || filled.reportValidity() && edit(filled)))) {
+  if (await applyFilledForms()) {
     const send = () => post(button.dataset.action, one('#status'));
     await (button.id === 'publish' ? withEditorLocked(send) : send());
     one('#status').scrollIntoView({ block: 'nearest' });
@@ -106,48 +129,73 @@ async function withEditorLocked(work) {
   editor.setOption('readOnly', false);
 }
 
-// The forms get the changed draft from the server. This is the pending answer: whether the draft has changed.
-let editing = null;
-function edit(fields) {
-  editing = applyForm(fields).finally(() => { editing = null; });
-  return editing;
+// The forms get the changed draft from the server, one after the other. This is the last answer: whether the draft has taken the change.
+let editing = Promise.resolve(true);
+const edit = fields => (editing = editing.then(() => applyForm(fields)));
+
+/** What the author has typed into the list belongs to the draft. If a sentence is refused, its message stays on the page. */
+async function applyFilledForms() {
+  await editing;
+  for (const fields of all('#lines form')) {
+    if (!await edit(fields)) { return false; }
+  }
+  return true;
 }
-on('input', '[data-edit] :is(input, textarea)', field => { field.form.dataset.filled = ''; });
+on('change', '#lines textarea', field => edit(field.form));
 on('submit', '[data-edit]', (fields, event) => {
   event.preventDefault();
   if (!editor.isReadOnly()) { edit(fields); }
 });
-async function applyForm(fields) {
-  one('#status').replaceChildren();
-  await withEditorLocked(() => post(fields.dataset.edit, one('#status'), new FormData(fields)));
-  const result = one('#status [data-edited]');
-  if (result) {
-    const line = result.dataset.edited.split('\n').findIndex((text, number) => text !== editor.getLine(number));
-    form.elements.stories.checked = true;
-    editor.setValue(result.dataset.edited);
-    editor.scrollTo(0, editor.heightAtLine(line - 2, 'local'));
-    one('#status').append(result);
-    fields.reset();
-    delete fields.dataset.filled;
-    all('.script-forms details').forEach(each => { each.open = false; });
-  }
-  one('#status').scrollIntoView({ block: 'center' });
-  return Boolean(result);
-}
-one('#reword')?.addEventListener('toggle', ({ target }) => {
-  one('form', target).replaceChildren();
-  delete one('form', target).dataset.filled;
-  if (target.open) { post('/sentences', one('form', target)); }
+
+on('click', '[data-remove]', ({ form: fields }) => {
+  if (!editor.isReadOnly()) { editing = editing.then(() => changeDraft('/question/remove', fields)).then(result => !!result && listSentences().then(() => true)); }
 });
-on('change', '#reword select', select => { select.form.elements.wording.value = select.value; });
+
+/** Returns the server's answer, or null if it has refused. Then the form shows why. */
+async function changeDraft(path, fields) {
+  const answer = create('div');
+  await withEditorLocked(() => post(path, answer, new FormData(fields)));
+  const result = one('[data-edited]', answer);
+  const refusal = all('li > span, p.alert', answer).map(each => each.textContent).join(' ');
+  showRefusal(fields, result ? '' : refusal);
+  if (!result) {
+    fields.scrollIntoView({ block: 'nearest' });
+    return null;
+  }
+  form.elements.stories.checked = true;
+  editor.setValue(result.dataset.edited);
+  return result;
+}
+
+async function applyForm(fields) {
+  const { sentence, wording } = fields.elements;
+  const sent = wording.value.trim();
+  if (sentence?.value === sent) { return true; }
+  const result = await changeDraft(fields.dataset.edit, fields);
+  if (!result) { return false; }
+  if (sentence) {
+    // The server has changed every place that said the same.
+    all('#lines [name=sentence]').filter(other => other !== sentence && other.value === sentence.value).forEach(other => other.form.remove());
+    sentence.value = sent;
+    listed = editor.getValue();
+  } else {
+    fields.reset();
+    one('#add-question').open = false;
+    one('#status').append(result);
+    await listSentences();
+  }
+  return true;
+}
 
 // The server keeps nothing: each message plays the whole conversation with the draft as it is now.
 let playing = Promise.resolve();
 async function play(messages) {
   said = messages.filter(each => each.trim());
-  one('#turns').append(create('p', { className: 'said said-staff', textContent: said.at(-1) ?? '' }));
+  const waiting = create('div', { className: 'chat-row chat-mine' });
+  waiting.append(create('div', { className: 'chat-bubble', textContent: said.at(-1), hidden: !said.length }));
+  one('#turns').append(waiting);
   const own = said;
-  await (playing = playing.then(() => own === said && post('/simulate', one('#turns'))));
+  await (playing = playing.then(applyFilledForms).then(() => own === said && post('/simulate', one('#turns'))));
   one('#turns').scrollTop = one('#turns').scrollHeight;
 }
 on('submit', '#say', (say, event) => {

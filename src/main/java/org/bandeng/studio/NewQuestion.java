@@ -2,9 +2,11 @@ package org.bandeng.studio;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.bandeng.data.ValidationException;
 import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
@@ -44,6 +46,57 @@ public record NewQuestion(String wording, String label, String kind, List<String
         return edited;
     }
 
+    /**
+     * Returns the text of a valid script without the added questions that have this wording.
+     *
+     * @throws ValidationException if it has none
+     */
+    public static String removeFrom(String text, String wording) {
+        String edited = text;
+        for (Optional<Node> step = added(edited, wording); step.isPresent(); step = added(edited, wording)) {
+            edited = without(step.get(), edited);
+        }
+        ValidationException.require(!edited.equals(text), "sentence-gone", "sentence");
+        return edited;
+    }
+
+    /** Returns the name under which a step keeps its answer, if it is an added question. */
+    static Optional<String> slotOf(Node step) {
+        return Stream.concat(ScriptEdits.children(step, "ask"), ScriptEdits.children(step, "choose"))
+                .flatMap(node -> node instanceof ScalarNode name ? Stream.of(name.getValue()) : Stream.empty())
+                .filter(name -> name.matches("extra[0-9]+"))
+                .findFirst();
+    }
+
+    private static Optional<Node> added(String text, String wording) {
+        return ScriptEdits.descendants(ScriptEdits.parse(text))
+                .filter(step -> slotOf(step).isPresent() && has(step, "text", wording))
+                .findFirst();
+    }
+
+    private static String without(Node question, String text) {
+        int begin = question.getStartMark().getIndex();
+        // A condition that holds nothing but the question goes with it.
+        int first = ScriptEdits.descendants(ScriptEdits.parse(text))
+                .filter(step -> ScriptEdits.children(step, "else").findAny().isEmpty())
+                .filter(step -> ScriptEdits.children(step, "then")
+                        .anyMatch(node -> node instanceof SequenceNode then
+                                && then.getValue().size() == 1
+                                && then.getValue().getFirst().getStartMark().getIndex() == begin))
+                .findFirst()
+                .orElse(question)
+                .getStartMark()
+                .getLine();
+        Mark end = ScriptEdits.descendants(question).toList().getLast().getEndMark();
+        // A block of text ends at the start of the line after it.
+        int last = end.getColumn() == 0 ? end.getLine() - 1 : end.getLine();
+        List<String> lines = new ArrayList<>(List.of(text.split("\n", -1)));
+        lines.subList(first, lines.get(last + 1).isBlank() ? last + 2 : last + 1)
+                .clear();
+        return String.join("\n", lines)
+                .replaceAll("｜[^｜\n]*：\\{" + slotOf(question).orElseThrow() + "}", "");
+    }
+
     private String addBefore(Opening opening, String text) {
         ValidationException.require(
                 opening.steps.getFlowStyle() == DumperOptions.FlowStyle.BLOCK, "question-layout", "");
@@ -54,7 +107,7 @@ public record NewQuestion(String wording, String label, String kind, List<String
                 .orElseThrow();
         ScalarNode summary = (ScalarNode)
                 ScriptEdits.children(opening.step, "summary").findFirst().orElseThrow();
-        // Routing skips what stands behind the bar.
+        // The bar lets AddedAnswers keep the answer out of the routing and the gist.
         String longer = "%s｜%s：{%s}".formatted(summary.getValue().strip(), label, slot);
         int start = text.offsetByCodePoints(0, opening.step.getStartMark().getIndex());
         return new StringBuilder(ScriptEdits.replace(text, summary, StoryWriter.scalar(longer)))
@@ -90,7 +143,7 @@ public record NewQuestion(String wording, String label, String kind, List<String
 
     private static boolean has(Node step, String key, String value) {
         return ScriptEdits.children(step, key)
-                .anyMatch(node ->
-                        node instanceof ScalarNode scalar && scalar.getValue().equals(value));
+                .anyMatch(node -> node instanceof ScalarNode scalar
+                        && scalar.getValue().strip().equals(value));
     }
 }

@@ -87,6 +87,7 @@ class DialogsTourIT {
             desk.awaitWords("main", "停车问题");
             desk.photograph("dialogs-desktop");
             desk.go(program.address() + "/inbox/dialogs/parking.yaml");
+            desk.click("#advanced > summary");
             desk.awaitWords(".picture", "问过 1");
             desk.awaitWords(".picture", "正在答 1");
             desk.photograph("dialog-desktop");
@@ -107,6 +108,7 @@ class DialogsTourIT {
             desk.fill("#note", "说得更像人话");
             desk.press("发布");
             desk.awaitWords("main", "已发布");
+            desk.click("#versions > summary");
             desk.awaitWords(".versions", "说得更像人话");
             assertThat(Files.readString(FOLDER.resolve("parking.yaml"))).contains(willAsk);
 
@@ -120,7 +122,7 @@ class DialogsTourIT {
 
             desk.click(".versions a");
             await().until(() -> desk.address().contains("version="));
-            desk.awaitWords(".CodeMirror", asked);
+            awaitSentence(desk, asked);
             desk.press("发布");
             desk.awaitWords("main", "已发布");
             assertThat(Files.readString(FOLDER.resolve("parking.yaml"))).isEqualTo(before);
@@ -193,19 +195,22 @@ class DialogsTourIT {
             await("the draft is learned").until(() -> desk.text("#turns").contains("是什么情况"));
             assertThat(desk.text("#turns")).doesNotContain("不是这份脚本");
             desk.type("#said", "裂了\n");
-            assertThat(desk.awaitWords("#turns", "登记好了")).contains("ticket: open", "有破损");
+            assertThat(desk.awaitWords("#turns", "登记好了")).contains("有破损").doesNotContain("哪几步");
+            desk.photograph("editor-desktop");
+            desk.click("#advanced > summary");
+            desk.click("#turns .trace:last-child > summary");
+            desk.awaitWords("#turns", "ticket: open");
             desk.press("存成用例");
             desk.awaitWords("#status", "存好了");
             assertThat(Files.readString(FOLDER.resolve("kuaidigui.test.yaml"))).contains("category: kuaidigui");
             assertThat(program.rows("select 1 from ticket where category = 'kuaidigui'"))
                     .isEmpty();
-            desk.photograph("editor-desktop");
             desk.press("从头再来");
             desk.type("#said", "3号楼2单元的快递柜有点毛病\n");
             desk.type("#said", "不是3号楼，是5号楼\n");
             desk.type("#said", "1单元\n");
             desk.type("#said", "裂了\n");
-            desk.awaitWords("#turns .undo", "5号楼1单元");
+            desk.awaitWords("#turns .opened", "5号楼1单元");
             desk.press("从头再来");
             desk.type("#said", "楼道灯坏了\n");
             desk.awaitWords("#turns", "不是这份脚本");
@@ -219,6 +224,7 @@ class DialogsTourIT {
             phone.says("2");
             phone.awaitWords("#chat", "登记好了");
             desk.go(program.address() + "/inbox/dialogs/kuaidigui.yaml");
+            desk.click("#advanced > summary");
             desk.awaitWords("#questions", "fault 1 1 0 0 0 0");
             desk.fill("#misses select", "kuaidigui fault damaged");
             desk.press("教给机器人");
@@ -242,23 +248,32 @@ class DialogsTourIT {
             desk.type("[name=search]", "绿化工 最近的楼号\n");
             await().until(() -> desk.text(".script-group a").equals("绿化"));
             desk.click(".script-group a");
-            desk.find(".CodeMirror");
+            desk.find("#lines textarea");
+            assertThat(desk.text("main")).doesNotContain("steps:", "yaml");
 
-            desk.press("加一个问题");
+            desk.press("＋ 加一个问题");
             desk.fill("#add-question [name=wording]", "有多久了？");
             desk.fill("#add-question [name=label]", "多久");
             desk.fill("#add-question [name=kind]", "choice");
-            desk.press("写进草稿");
-            desk.awaitWords("#status", "2 到 9 个");
+            desk.press("加上");
+            desk.awaitWords("#add-question", "2 到 9 个");
             desk.fill("#add-question [name=options]", "刚发现\n好几天");
             photographBothWidths(desk, "script-question");
-            desk.press("写进草稿");
-            desk.awaitWords("#status", "写进草稿了");
-            desk.press("改一句话");
-            desk.fill("#reword textarea", "花草树木怎么了？");
+            desk.press("加上");
+            desk.awaitWords("#lines", "问 · 多久");
+            desk.press("＋ 加一个问题");
+            desk.fill("#add-question [name=wording]", "加错的一句？");
+            desk.fill("#add-question [name=label]", "加错");
+            desk.press("加上");
+            desk.awaitWords("#lines", "问 · 加错");
+            desk.click("#lines form:has([value='加错的一句？']) [data-remove]");
+            await().until(() -> !desk.text("#lines").contains("加错"));
+
+            desk.fill("#lines textarea", "");
+            desk.type("#lines textarea", "花草树木怎么了？");
+            desk.type("#said", "绿化\n");
+            desk.awaitWords("#turns", "花草树木怎么了？");
             photographBothWidths(desk, "script-sentence");
-            desk.press("写进草稿");
-            desk.awaitWords(".CodeMirror", "花草树木怎么了？");
             desk.press("发布");
             desk.awaitWords("main", "已发布");
             assertThat(Files.readString(FOLDER.resolve("greening.test.yaml"))).contains("多久：刚发现", "花草树木怎么了？");
@@ -273,6 +288,8 @@ class DialogsTourIT {
             desk.awaitWords("#chat", "登记好了");
             assertThat(program.rows("select 1 from ticket where summary like '%多久：好几天'"))
                     .hasSize(1);
+            desk.go(program.address() + "/inbox?text=草坪没人修剪");
+            assertThat(desk.text(".entry-title")).contains("草坪没人修剪").doesNotContain("多久", "｜");
             assertThat(desk.complaints()).isEmpty();
         }
     }
@@ -281,25 +298,21 @@ class DialogsTourIT {
     void publishingTakesTheEditOfAFormAlong() throws IOException {
         try (Browser desk = Browser.open(Browser.DESKTOP)) {
             desk.go(program.address() + "/inbox/dialogs/praise.yaml").logIn("admin");
-            desk.find(".CodeMirror");
-            desk.press("改一句话");
-            desk.fill("#reword textarea", "{没有这一项}");
-            // Both clicks come before the server can answer the first.
+            desk.fill("#lines textarea", "{没有这一项}");
+            // The change and the click both come before the server can answer the first.
             String both =
-                    "document.querySelector('#reword button').click(); document.querySelector('#publish').click()";
+                    "document.querySelector('#lines textarea').dispatchEvent(new Event('change', { bubbles: true })); publish.click()";
             desk.script(both);
-            desk.awaitWords("#status", "没有这一项");
+            desk.awaitWords("#lines .dialog-refusal", "没有这一项");
             desk.find("#publish:enabled");
             assertThat(desk.text("main")).doesNotContain("已发布");
 
-            desk.fill("#reword textarea", "想夸夸哪一位？");
+            desk.fill("#lines textarea", "想夸夸哪一位？");
             desk.script(both);
             desk.awaitWords("main", "已发布");
             assertThat(Files.readString(FOLDER.resolve("praise.yaml"))).contains("想夸夸哪一位？");
 
-            desk.go(program.address() + "/inbox/dialogs/praise.yaml").find(".CodeMirror");
-            desk.press("改一句话");
-            desk.type("#reword textarea", "请说。");
+            desk.go(program.address() + "/inbox/dialogs/praise.yaml").type("#lines textarea", "请说。");
             desk.press("发布");
             desk.awaitWords("main", "已发布");
             assertThat(Files.readString(FOLDER.resolve("praise.yaml"))).contains("请说。");
@@ -313,7 +326,12 @@ class DialogsTourIT {
         desk.resize(Browser.DESKTOP);
     }
 
+    private static void awaitSentence(Browser desk, String sentence) {
+        await().until(() -> sentence.equals(desk.find("#lines textarea").getDomProperty("value")));
+    }
+
     private static void writes(Browser desk, String text) {
+        desk.script("advanced.open = true");
         desk.find(".CodeMirror");
         desk.script("document.querySelector('.CodeMirror').CodeMirror.setValue(arguments[0])", text);
     }

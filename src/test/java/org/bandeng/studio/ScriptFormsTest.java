@@ -167,6 +167,17 @@ class ScriptFormsTest {
                 .orElseThrow();
     }
 
+    @ParameterizedTest
+    @CsvSource({"text, false", "text, true", "choice, false", "choice, true"})
+    void aRemovedQuestionLeavesTheScriptAsItWas(String kind, boolean skipToday) {
+        NewQuestion mistake = new NewQuestion("什么颜色？", "颜色", kind, List.of("白", "黑"), skipToday);
+
+        assertThat(NAMES).allSatisfy(name -> {
+            String before = SINCE.addTo(SHIPPED.texts().get(name + ".yaml"));
+            assertThat(NewQuestion.removeFrom(mistake.addTo(before), "什么颜色？")).isEqualTo(before);
+        });
+    }
+
     private static DialogRelease edited(UnaryOperator<String> change) {
         Map<String, String> texts = new HashMap<>(SHIPPED.texts());
         NAMES.forEach(name -> texts.compute(name + ".yaml", (file, text) -> change.apply(text)));

@@ -199,7 +199,14 @@ class DialogController {
         Flux<DialogVersionRepository.Version> earlier =
                 versions.findByFile(file, VERSIONS).cache();
         model.addAttribute("file", file)
-                .addAttribute("title", subject.isEmpty() ? file : subject)
+                .addAttribute(
+                        "title",
+                        subject.isEmpty()
+                                ? release.scripts()
+                                        .named(name)
+                                        .map(Script::title)
+                                        .orElse(name)
+                                : subject)
                 .addAttribute("base", DialogFiles.revision(present))
                 .addAttribute("versions", earlier)
                 .addAttribute("isScript", DialogFiles.isScript(file))

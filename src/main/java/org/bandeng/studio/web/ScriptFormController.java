@@ -61,7 +61,7 @@ class ScriptFormController {
     @PostMapping("/sentences")
     Mono<String> sentences(@PathVariable String file, @ModelAttribute Fields fields, Model model) {
         return parse(file, fields)
-                .doOnNext(valid -> model.addAttribute("sentences", ScriptSentences.of(fields.text)))
+                .doOnNext(valid -> model.addAttribute("lines", ScriptSentences.lines(fields.text)))
                 .thenReturn("studio/forms :: sentences");
     }
 
@@ -73,6 +73,11 @@ class ScriptFormController {
     @PostMapping("/question")
     Mono<String> addQuestion(@PathVariable String file, @ModelAttribute Fields fields, Model model) {
         return edit(file, fields, text -> fields.question().addTo(text), model);
+    }
+
+    @PostMapping("/question/remove")
+    Mono<String> removeQuestion(@PathVariable String file, @ModelAttribute Fields fields, Model model) {
+        return edit(file, fields, text -> NewQuestion.removeFrom(text, fields.sentence), model);
     }
 
     /** A change with a mistake is refused, so that the author corrects the form and not the YAML. */

@@ -1,10 +1,15 @@
 package org.bandeng.portal;
 
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.function.Supplier;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.ChangeFeed;
 import org.bandeng.community.ResidentRepository;
 import org.bandeng.conversation.history.Attachments;
+import org.bandeng.data.ValidationException;
 import org.bandeng.ticket.Actor;
 import org.bandeng.ticket.ChangeReason;
 import org.bandeng.ticket.IllegalTicketActionException;
@@ -12,8 +17,11 @@ import org.bandeng.ticket.RepairChecks;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketCommand;
+import org.bandeng.ticket.TicketEvent;
 import org.bandeng.ticket.TicketRepository;
 import org.bandeng.ticket.TicketService;
+import org.bandeng.ticket.appointment.Appointment;
+import org.bandeng.ticket.appointment.AppointmentService;
 import org.bandeng.ticket.chat.WebComments;
 import org.bandeng.ticket.chat.WebRepairs;
 import org.bandeng.ticket.price.PriceService;
@@ -28,6 +36,14 @@ import reactor.core.publisher.Mono;
 @RequiredArgsConstructor
 public class ResidentTicketService {
 
+    /** A second tap must not ring the repairer again. */
+    private static final Duration BETWEEN_URGES = Duration.ofHours(1);
+
+    private static final Duration BETWEEN_URGES_IN_DANGER = Duration.ofMinutes(1);
+
+    /** After that, a fault is a new one. */
+    private static final Duration DENIABLE = Duration.ofDays(30);
+
     private final TicketService ticketService;
     private final TicketRepository tickets;
     private final RepairChecks repairChecks;
@@ -37,6 +53,8 @@ public class ResidentTicketService {
     private final WebComments webComments;
     private final WebRepairs repairs;
     private final PriceService prices;
+    private final AppointmentService appointments;
+    private final Clock clock;
     private final ChangeFeed live;
     private final TransactionalOperator transaction;
 
@@ -124,6 +142,73 @@ public class ResidentTicketService {
 
     private Mono<String> repair(Ticket ticket, Supplier<Mono<String>> repair) {
         return change(ticket, () -> WebRepairs.isRepairable(ticket) ? repair.get() : Mono.just("changed"));
+    }
+
+    public Mono<String> urge(Ticket ticket) {
+        Instant since = clock.instant().minus(ticket.urgent() ? BETWEEN_URGES_IN_DANGER : BETWEEN_URGES);
+        return change(
+                        ticket,
+                        () -> tickets.history(ticket)
+                                .any(event -> event.action() == TicketAction.URGE
+                                        && event.actor().equals(Actor.RESIDENT)
+                                        && event.at().isAfter(since))
+                                .flatMap(urged -> urged
+                                        ? Mono.just("urged-before")
+                                        : ticketService
+                                                .change(
+                                                        ticket.number(),
+                                                        TicketCommand.of(TicketAction.URGE, Actor.RESIDENT, ""))
+                                                .thenReturn("urged")))
+                .onErrorReturn(IllegalTicketActionException.class, "changed");
+    }
+
+    /**
+     * Proposes a time for the visit, or agrees to one.
+     *
+     * @param agrees whether the page showed this time as the repairer's proposal, which may have changed since
+     */
+    public Mono<String> arrangeVisit(Ticket ticket, Appointment time, boolean agrees) {
+        return change(
+                        ticket,
+                        () -> (agrees
+                                        ? appointments.confirm(ticket.number(), Actor.RESIDENT, time, "")
+                                        : appointments.propose(ticket.number(), Actor.RESIDENT, time, ""))
+                                .map(result -> result.cause() == ChangeReason.VISIT_PROPOSED
+                                        ? "visit-proposed"
+                                        : "visit-agreed")
+                                .defaultIfEmpty("changed"))
+                .onErrorReturn(IllegalTicketActionException.class, "changed")
+                .onErrorReturn(ValidationException.class, "no-time");
+    }
+
+    /** Returns whether the reporter can still say that a resolved ticket is not fixed. */
+    public static boolean isDeniable(Ticket ticket, List<TicketEvent> history, Instant now) {
+        return ticket.allows(TicketAction.REOPEN)
+                && history.stream()
+                        .anyMatch(event -> event.action() == TicketAction.RESOLVE
+                                && event.at().plus(DENIABLE).isAfter(now));
+    }
+
+    /** Reopens a ticket that was resolved too early. If that is no longer possible, staff still get the words. */
+    public Mono<String> denyFix(Ticket linked, String words) {
+        String note = words.isBlank() ? "没修好" : words;
+        TicketCommand reopen =
+                TicketCommand.of(TicketAction.REOPEN, Actor.RESIDENT, note).because(ChangeReason.NOT_FIXED);
+        return change(
+                linked,
+                () -> tickets.byNumber(linked.number())
+                        .filterWhen(ticket -> tickets.history(ticket)
+                                .collectList()
+                                .map(all -> isDeniable(ticket, all, clock.instant())))
+                        .flatMap(ticket -> ticketService
+                                .change(ticket.number(), reopen)
+                                .then(attachments.addFromPage(
+                                        ticket.resident(), ticket.id().value(), "text", note, null))
+                                .then(surveys.answerNotFixed(ticket.resident(), ticket.number(), note))
+                                .thenReturn("reopened"))
+                        .switchIfEmpty(Mono.defer(() -> webComments
+                                .add(linked.resident(), linked.id(), note, null)
+                                .thenReturn("added"))));
     }
 
     public Mono<String> makeForToday(Ticket ticket) {

@@ -66,9 +66,9 @@ class ResidentPagesIT {
         wangFang.does(TicketAction.ACCEPT, number, "");
         Document page = Jsoup.parse(open(pageOf(number)).body());
 
-        assertThat(page.select("h1").text()).isEqualTo("照明报修");
+        assertThat(page.select("h1").text()).isEqualTo("楼道灯坏了");
         assertThat(page.text())
-                .contains("编号 " + number, "已接单", "幸福里3号楼2单元", "王芳已接单", "已派单", "已登记")
+                .contains("编号 " + number, "照明报修", "已接单", "幸福里3号楼2单元", "王芳已接单", "已派单", "已登记")
                 .doesNotContain(auntLi.openId());
         assertThat(page.select("script")).isEmpty();
     }
@@ -238,7 +238,7 @@ class ResidentPagesIT {
         assertThat(location(back).getPath()).isEqualTo("/r/me");
 
         Document list = Jsoup.parse(open("/r/me").body());
-        assertThat(list.text()).contains("编号 " + number, "照明报修");
+        assertThat(list.text()).contains("编号 " + number, "楼道灯坏了");
         assertThat(open(list.select("a.line").attr("href")).statusCode()).isEqualTo(200);
     }
 
@@ -321,7 +321,8 @@ class ResidentPagesIT {
 
         Document page = Jsoup.parse(answer.body());
         assertThat(page.select(".said").text()).contains("登记好了");
-        assertThat(page.select("h1").text()).isEqualTo("照明报修");
+        assertThat(page.select("h1").text()).isEqualTo("楼道灯坏了，晚上看不见");
+        assertThat(page.text()).contains("照明报修");
         assertThat(page.select("dd").eachText()).contains("幸福里3号楼2单元", "楼道灯坏了，晚上看不见", "幸福里物业服务中心");
         assertThat(page.select(".media img")).hasSize(1);
     }

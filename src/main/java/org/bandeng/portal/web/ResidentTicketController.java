@@ -215,6 +215,28 @@ class ResidentTicketController {
         return repair(token, form, changes::recategorize);
     }
 
+    @PostMapping("/r/t/{token}/urge")
+    Mono<String> urge(@PathVariable String token) {
+        return changeTicket(token, changes::urge);
+    }
+
+    /** The data of the form for the time of a visit. */
+    record VisitForm(@Nullable String time, @Nullable String agrees) {}
+
+    @PostMapping("/r/t/{token}/visit")
+    Mono<String> arrangeVisit(@PathVariable String token, @ModelAttribute VisitForm form) {
+        return changeTicket(
+                token,
+                ticket -> VisitChoice.parse(form.time())
+                        .map(time -> changes.arrangeVisit(ticket, time, form.agrees() != null))
+                        .orElse(Mono.just("no-time")));
+    }
+
+    @PostMapping("/r/t/{token}/not-fixed")
+    Mono<String> denyFix(@PathVariable String token, @ModelAttribute Correction form) {
+        return changeWithRemark(token, WebComments.normalize(form.words()), changes::denyFix);
+    }
+
     @PostMapping("/r/t/{token}/today")
     Mono<String> makeForToday(@PathVariable String token) {
         return changeTicket(token, changes::makeForToday);

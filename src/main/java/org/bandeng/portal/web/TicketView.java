@@ -8,8 +8,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A ticket as its resident sees it.
  *
+ * @param problem what the resident has reported, in a few words
  * @param status the status, worded as in the chat
  * @param steps the history, latest first
+ * @param result the step that has resolved it; null unless it stands resolved
+ * @param proposed the time of a visit that waits for the resident's answer, or null
+ * @param visits the times that the resident can propose
+ * @param deniable whether the resident can say that it is not fixed
  * @param rating whether to ask for a rating
  * @param checking whether to ask if the repair has lasted
  * @param mark the latest rating, or null
@@ -18,11 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 record TicketView(
         Ticket ticket,
+        String problem,
         String status,
         String who,
         String opened,
         List<Step> steps,
         List<Attachment> media,
+        @Nullable Step result,
+        @Nullable VisitChoice proposed,
+        List<VisitChoice> visits,
+        boolean deniable,
         boolean rating,
         boolean checking,
         @Nullable Integer mark,

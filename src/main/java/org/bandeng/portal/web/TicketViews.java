@@ -10,19 +10,27 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import lombok.RequiredArgsConstructor;
 import org.bandeng.community.StaffId;
 import org.bandeng.community.StaffRepository;
 import org.bandeng.conversation.history.Attachments;
+import org.bandeng.portal.ResidentTicketService;
 import org.bandeng.publishing.PublishedDialogs;
 import org.bandeng.ticket.Actor;
+import org.bandeng.ticket.Confidentiality;
 import org.bandeng.ticket.MergedTickets;
 import org.bandeng.ticket.RepairChecks;
 import org.bandeng.ticket.Ticket;
 import org.bandeng.ticket.TicketAction;
 import org.bandeng.ticket.TicketEvent;
+import org.bandeng.ticket.TicketGists;
 import org.bandeng.ticket.TicketRepository;
+import org.bandeng.ticket.appointment.AppointmentChange;
+import org.bandeng.ticket.appointment.Proposal;
 import org.bandeng.ticket.chat.TicketFormatter;
+import org.bandeng.ticket.chat.WebRepairs;
+import org.bandeng.ticket.routing.RequestKind;
 import org.bandeng.ticket.survey.Survey;
 import org.bandeng.ticket.survey.SurveyService;
 import org.springframework.context.MessageSource;
@@ -38,6 +46,7 @@ class TicketViews {
     private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("yyyy年M月d日 HH:mm");
 
     private final TicketRepository tickets;
+    private final TicketGists gists;
     private final MergedTickets merges;
     private final SurveyService surveys;
     private final RepairChecks repairChecks;
@@ -91,26 +100,62 @@ class TicketViews {
         String who = ticket.assignee() == null
                 ? ticket.office()
                 : ticket.office() + " " + names.getOrDefault(ticket.assignee(), "");
+        Optional<TicketEvent> resolution = history.stream()
+                .filter(event -> event.action() == TicketAction.RESOLVE
+                        && isForResidents(event)
+                        && ticket.outcome() != null
+                        && !ticket.status().isOpen())
+                .reduce((earlier, later) -> later);
+        Instant now = clock.instant();
         return new TicketView(
                 ticket,
+                problem(ticket),
                 status(ticket),
                 who.strip(),
                 time(ticket.openedAt()),
                 steps,
                 media,
+                resolution.map(event -> step(event, names)).orElse(null),
+                AppointmentChange.awaiting(ticket, Proposal.Side.of(Actor.RESIDENT), now)
+                        .map(time -> VisitChoice.of(time, clock))
+                        .orElse(null),
+                mayNeedVisit(ticket) ? VisitChoice.coming(clock) : List.of(),
+                resolution.isPresent() && ResidentTicketService.isDeniable(ticket, history, now),
                 asked.stream().limit(1).anyMatch(survey -> survey.score() == null)
                         && (ticket.status().isOpen() || ticket.allows(TicketAction.RATE)),
                 repairChecks.awaitsAnswer(ticket, history),
                 mark,
                 ticket.allows(TicketAction.WITHDRAW),
-                ticket.isRestorableByReporter(clock.instant()));
+                ticket.isRestorableByReporter(now));
     }
 
     /** A row of a resident's ticket list. */
-    record Line(Ticket ticket, String status, String opened, String token) {}
+    record Line(Ticket ticket, String problem, String status, String opened, String token) {}
 
     Line line(Ticket ticket, String token) {
-        return new Line(ticket, status(ticket), time(ticket.openedAt()), token);
+        return new Line(
+                ticket,
+                token.isEmpty() ? ticket.title() : problem(ticket),
+                status(ticket),
+                time(ticket.openedAt()),
+                token);
+    }
+
+    /** Nobody comes to the door about a question, a complaint or praise, unless staff propose it. */
+    private boolean mayNeedVisit(Ticket ticket) {
+        boolean job = !Confidentiality.of(dialogs.scripts()).covers(ticket)
+                && dialogs.scripts()
+                        .named(ticket.category())
+                        .filter(script -> script.isConcrete() && !script.answersQuestions())
+                        .isPresent()
+                && RequestKind.mayBeRepair(ticket.category(), ticket.summary());
+        return WebRepairs.isRepairable(ticket) && (job || ticket.appointment() != null || ticket.proposal() != null);
+    }
+
+    /** A gist that staff have written is meant for colleagues, so it is not used here. */
+    private String problem(Ticket ticket) {
+        String gist = gists.picked(ticket);
+        return gist.isEmpty() ? ticket.title() : gist;
     }
 
     private String status(Ticket ticket) {

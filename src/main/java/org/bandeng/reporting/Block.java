@@ -36,9 +36,10 @@ public sealed interface Block {
      *
      * @param beforeLabel names the period before; empty if the figure is not compared
      */
-    record Tile(String label, Cell value, String beforeLabel, Cell before) {
+    record Tile(String label, Cell value, String beforeLabel, Cell before, Change change) {
+
         Tile(String label, Cell value) {
-            this(label, value, "", Cell.of(""));
+            this(label, value, "", Cell.of(""), Change.NONE);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -25,6 +26,7 @@ import org.bandeng.reporting.Block.Tile;
 import org.bandeng.reporting.Block.Tiles;
 import org.bandeng.reporting.Block.Value;
 import org.bandeng.ticket.search.Figure;
+import org.bandeng.ticket.search.Totals;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the tiles, charts and tables that the pages and the reports share. Pure. */
@@ -36,18 +38,21 @@ record FigureBlocks(ReportWording words) {
     private static final int BEST_MARK = 5;
 
     /** A figure with the key of its name. */
-    private record Column(String key, Function<Group, Cell> cell) {}
+    private record Column(String key, Function<Group, Cell> cell, BiFunction<Totals, Totals, Change> change) {}
 
     private static Column count(Figure figure) {
-        return new Column(figure.code(), group -> group.cell(figure));
+        return new Column(figure.code(), group -> group.cell(figure), (_, _) -> Change.NONE);
     }
 
     private static Column rate(String key, Rate rate) {
-        return new Column(key, group -> group.cell(rate));
+        return new Column(key, group -> group.cell(rate), (now, before) -> Change.of(rate, now, before));
     }
 
     private Column time(String key, Figure median) {
-        return new Column(key, group -> Cell.of(words.duration(group.totals().time(median))));
+        return new Column(
+                key,
+                group -> Cell.of(words.duration(group.totals().time(median))),
+                (now, before) -> Change.of(median, now, before));
     }
 
     private List<Column> work() {
@@ -82,7 +87,12 @@ record FigureBlocks(ReportWording words) {
 
     private Tiles compared(List<Column> columns, Group total, Group previous, String before) {
         return new Tiles(columns.stream()
-                .map(column -> new Tile(name(column), column.cell.apply(total), before, column.cell.apply(previous)))
+                .map(column -> new Tile(
+                        name(column),
+                        column.cell.apply(total),
+                        before,
+                        column.cell.apply(previous),
+                        column.change.apply(total.totals(), previous.totals())))
                 .toList());
     }
 

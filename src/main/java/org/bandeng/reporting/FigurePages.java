@@ -50,6 +50,7 @@ public class FigurePages {
     public record Overview(
             Tiles backlog,
             Tiles totals,
+            List<Block.Cell> outliers,
             @Nullable Compared comparison,
             Chart timeline,
             Table people,
@@ -92,6 +93,7 @@ public class FigurePages {
                     return new Overview(
                             blocks.backlog(found.total()),
                             blocks.overview(found, words.shared("figures.before")),
+                            new Outliers(words).in(found, parts.getT2()),
                             parts.getT3().orElse(null),
                             blocks.timeline(found),
                             blocks.people(parts.getT2()),

@@ -167,10 +167,11 @@ final class ReportComposer {
         long before = figures.previous().count(Figure.OPENED);
         long open = total.count(Figure.STILL_OPEN);
         String trend = opened == before ? "lead.same" : opened > before ? "lead.more" : "lead.fewer";
-        // In an office's first year, the work has not grown from nothing.
-        boolean first = data.period().unit() == ReportPeriod.Unit.YEAR && before == 0;
+        boolean running = data.period().unit() != ReportPeriod.Unit.YEAR
+                && !data.period().last().isBefore(data.madeAt().toLocalDate());
+        String lead = !data.comparable() ? "lead.first" : running ? "lead.running" : trend;
         return List.of(
-                words.own(first ? "lead.first" : trend, thisPeriod(), opened, lastPeriod(), Math.abs(opened - before)),
+                words.own(lead, thisPeriod(), opened, lastPeriod(), Math.abs(opened - before)),
                 words.own(open == 0 ? "lead.all-done" : "lead.done", words.rate(total.cell(Rate.DONE)), open));
     }
 

@@ -13,12 +13,14 @@ import org.bandeng.visit.VisitCounts;
  * All that a work report is made of.
  *
  * @param invented whether the figures include the sample month
+ * @param comparable whether the office was at work during the whole period before
  * @param scope the places that it covers
  * @param marks the ratings of each mark
  */
 record ReportData(
         ReportSubject subject,
         boolean invented,
+        boolean comparable,
         ReportPeriod period,
         ZonedDateTime madeAt,
         Scope scope,

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,6 +38,8 @@ public class WorkReportService {
     /** After this day, most of a newly loaded sample month lies in the running month. */
     private static final int MID_MONTH = 15;
 
+    private static final int QUARTERS = 4;
+
     private final AccessService access;
     private final TicketStatistics statistics;
     private final FiguresService figures;
@@ -67,7 +70,8 @@ public class WorkReportService {
         ReportSubject subject = new ReportSubject(
                 reader, FigureQuery.ofReport(period.days()).withOnly(only), user.id(), community.name());
         return reportTickets(reader.scope(), subject.query())
-                .flatMap(tickets -> data(user, subject, period, tickets, without))
+                .zipWith(hadBegun(reader.scope(), subject.query(), period.comparedWith(LocalDate.now(clock))))
+                .flatMap(found -> data(user, subject, period, found.getT1(), without, found.getT2()))
                 // Aggregating a district's month is too slow for the event loop.
                 .publishOn(Schedulers.boundedElastic())
                 .map(data -> new ReportComposer(data, new ReportWording(messages, locale)).compose());
@@ -96,7 +100,8 @@ public class WorkReportService {
             ReportSubject subject,
             ReportPeriod period,
             ReportTickets tickets,
-            Set<TicketNumber> without) {
+            Set<TicketNumber> without,
+            boolean comparable) {
         ZoneId zone = clock.getZone();
         Scope scope = subject.reader().scope();
         FigureQuery query = subject.query();
@@ -125,6 +130,7 @@ public class WorkReportService {
                 .map(parts -> new ReportData(
                         subject,
                         community.hasSampleMonth(),
+                        comparable,
                         period,
                         ZonedDateTime.now(clock),
                         covered,
@@ -137,6 +143,14 @@ public class WorkReportService {
                         parts.getT6(),
                         parts.getT4(),
                         parts.getT5()));
+    }
+
+    /** Returns whether there were tickets by the end of the first quarter of these days. If not, the office's work has not grown since: it has begun. */
+    private Mono<Boolean> hadBegun(Scope scope, FigureQuery query, DateRange days) {
+        LocalDate early = days.first().plusDays(ChronoUnit.DAYS.between(days.first(), days.last()) / QUARTERS);
+        return figures.select(scope, query.withDays(new DateRange(days.first().minusMonths(1), early)))
+                .flatMap(selection -> statistics.totals(selection, Set.of(Figure.OPENED)))
+                .map(totals -> totals.count(Figure.OPENED) > 0);
     }
 
     private Mono<ReportTickets> reportTickets(Scope scope, FigureQuery query) {

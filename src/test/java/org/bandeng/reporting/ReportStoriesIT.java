@@ -267,6 +267,21 @@ class ReportStoriesIT extends FigureStories {
     }
 
     @Test
+    void onlyWholeWeeksAreCompared() throws Exception {
+        LocalDate first = today();
+        registered("lighting", "3号楼1单元");
+        clock.goOn(Duration.ofDays(7));
+        registered("lighting", "5号楼1单元");
+        registered("elevator", "7号楼1单元");
+        String second = WEEK + "?of=" + today();
+
+        assertThat(page(WEEK + "?of=" + first).text()).contains("共登记事项 1 件", "没有完整的记录可比");
+        assertThat(page(second).text()).contains("至今共登记事项 2 件。").doesNotContain("增加");
+        clock.goOn(Duration.ofDays(7));
+        assertThat(page(second).text()).contains("共登记事项 2 件", "增加 1 件");
+    }
+
+    @Test
     void theAnnualReportCountsByMonth() throws Exception {
         registered("elevator", "7号楼1单元");
         Document report = page(page("/inbox/figures").select("a:contains(年报)").attr("href") + "?of=" + today());

@@ -65,7 +65,7 @@ class AuditWordingIT {
     void everyOtherFormIsAudited() {
         Pattern unaudited = Pattern.compile("/inbox/(tickets/.*|bulk.*|report|report-duplicates|views.*"
                 + "|residents/6/(messages|messages/6/again|notes|draft|here|hand-back|tickets|home-visits/6)"
-                + "|services/6/test|dialogs|dialogs/6/(check|simulate|story|replay|sentences?|question))");
+                + "|services/6/test|dialogs|dialogs/6/(check|simulate|story|replay|sentences?|question(/remove)?))");
 
         assertThat(program
                         .bean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class)

@@ -154,7 +154,12 @@ on('click', '[data-remove]', ({ form: fields }) => {
 /** Returns the server's answer, or null if it has refused. Then the form shows why. */
 async function changeDraft(path, fields) {
   const answer = create('div');
+  // The server walks through the whole script before it takes a change, which can last some seconds.
+  const hint = create('p', { className: 'hint', role: 'status', textContent: busy });
+  const slow = setTimeout(() => fields.append(hint), 800);
   await withEditorLocked(() => post(path, answer, new FormData(fields)));
+  clearTimeout(slow);
+  hint.remove();
   const result = one('[data-edited]', answer);
   const refusal = all('li > span, p.alert', answer).map(each => each.textContent).join(' ');
   showRefusal(fields, result ? '' : refusal);

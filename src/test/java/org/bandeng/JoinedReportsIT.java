@@ -115,6 +115,10 @@ class JoinedReportsIT extends CompanyStories {
         joins(clerk, "整个单元的楼道灯全不亮，漆黑一片", lamp);
 
         assertThat(ticket(lamp).isForToday()).isTrue();
+        assertThat(shown(clerk, "/inbox/tickets/" + lamp).select(".history-who").eachText())
+                .contains("自动")
+                .doesNotContain("邻居");
+        hears(electricianZhu, "当天");
         String duplicate = program.value("select number from ticket where status = 'merged'")
                 .toString();
         await().until(() -> program.rows("select 1 from delivery where status in ('pending', 'sending')")

@@ -76,7 +76,7 @@ public class TicketRelations {
                                 .flatMap(kept -> priorities.raiseTo(
                                         kept,
                                         report.today() ? Labels.Priority.TODAY : Labels.Priority.NORMAL,
-                                        Actor.NEIGHBOUR))
+                                        Actor.SYSTEM))
                                 .then(tickets.find(duplicate.id()))));
     }
 
